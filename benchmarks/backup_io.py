@@ -21,8 +21,8 @@ from benchmarks.disk_transfer import MIB
 from benchmarks.measure import report
 from jetbridge.image.tiny import tiny_disk
 from lab.private_host import private_host
-from tests.guest.test_foreign_guests import RealCloud
-from tests.guest.test_moves import upload
+from tests.guest.clouds import RealCloud
+from tests.guest.two_hosts import upload
 from tests.system.moves import Guest
 from tests.system.volumes import Volume
 

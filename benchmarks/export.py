@@ -16,8 +16,8 @@ from benchmarks.disk_transfer import make_disk
 from benchmarks.measure import report, rss_mb
 from jetbridge.image.tiny import tiny_disk
 from lab.private_host import private_host
-from tests.guest.test_foreign_guests import RealCloud
-from tests.guest.test_moves import upload
+from tests.guest.clouds import RealCloud
+from tests.guest.two_hosts import upload
 
 
 def timed(*commands: list[str | Path]) -> tuple[float, int]:

@@ -12,8 +12,8 @@ from benchmarks.measure import report
 from jetbridge.model.hardware_version import ORIGINAL, TUNED
 from lab.private_host import PrivateHost, private_host
 from lab.small_linux import COMMAND_LINE, small_linux
-from tests.guest.test_foreign_guests import RealCloud
-from tests.guest.test_moves import upload
+from tests.guest.clouds import RealCloud
+from tests.guest.two_hosts import upload
 from tests.system.moves import Guest
 
 # The guest rests before each phase, so that the host can read its counters. It times the phases itself.

@@ -26,7 +26,7 @@ from benchmarks.measure import report
 from benchmarks.running import Client, Service, agent_process, all_in_one
 from jetbridge.image.tiny import tiny_disk
 from lab.private_host import private_host
-from tests.guest.test_moves import upload
+from tests.guest.two_hosts import upload
 from tests.servers.ssh import ssh_command
 from tests.system.cloud import Cloud
 from tests.system.moves import Guest

@@ -16,6 +16,8 @@ from tests.servers.rabbitmq import RabbitNode
 from tests.sql_cache import share_compiled_sql
 
 pytest_plugins = ["tests.resume"]
+# Let the assertions of helper modules show their values, as those of tests do.
+pytest.register_assert_rewrite("tests.contract", "tests.guest", "tests.kill", "tests.stock", "tests.system")
 
 DatabaseServers = Callable[[str], DatabaseServer]
 SERVER_VARIANTS = {*SERVERS, "separate", "rabbitmq"}

@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 
 from tests.console.steps import confirm, link, serious_violations, visit
 from tests.system.cloud import fleet, gpu, host, running
-from tests.system.test_drain import held_drain
+from tests.system.drains import held_drain
 
 
 def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):

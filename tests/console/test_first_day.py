@@ -21,7 +21,7 @@ from tests.console.steps import (
     visit,
     wait_until_loaded,
 )
-from tests.system.test_machine_pages import Machine
+from tests.system.tutorial_machine import Machine
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 from jetbridge.api.compute.keypairs import generate
 from tests.console.steps import accept_licence, act, boot_as, button, link, sign_in, submit, visit
 from tests.system.cloud import fleet, host, running
-from tests.system.test_paused_on_full_disk import RESUME_FAILS
+from tests.system.drives import RESUME_FAILS
 
 
 def test_a_server_is_launched_followed_live_stopped_started_and_deleted(page, cloud):

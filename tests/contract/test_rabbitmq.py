@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import json
 import logging
-import queue
 import re
 import threading
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, contextmanager
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -23,53 +22,19 @@ from jetbridge.rpc.bus import Payload
 from jetbridge.rpc.rabbit import Receiver
 from jetbridge.rpc.rabbit_bus import RabbitBus
 from jetbridge.rpc.tls import Tls
+from tests.contract.buses import (
+    CONTEXT,
+    QUEUES,
+    WAIT,
+    Process,
+    processes,  # noqa: F401
+)
 from tests.servers.certificates import Certificates
 from tests.servers.ports import free_port
 from tests.servers.rabbitmq import RabbitNode
 from tests.servers.relay import Relay
 
-CONTEXT = RequestContext("u", "p", frozenset({"admin"}), "req-1")
-WAIT = 60
-QUEUES = ("conductor", "scheduler", *(f"compute.h{number}" for number in range(200)))
-
-
-class Process:
-    """A bus and its workers, standing in for one service process."""
-
-    def __init__(self, url: str, **arguments: Any) -> None:
-        self.pool = ThreadPoolExecutor(2)
-        self.bus = RabbitBus(url, self.pool, **arguments)
-        self.arrived: queue.Queue[Payload] = queue.Queue()
-
-    def note(self, context: RequestContext, payload: Payload) -> Payload:
-        """Handle a message by putting its payload into ``arrived``."""
-        self.arrived.put(payload)
-        return {}
-
-    def cast(self, method: str, topic: str = "conductor", server: str | None = None, **payload: Any) -> None:
-        self.bus.cast(CONTEXT, topic, method, payload, source="test", server=server)
-
-    def call(self, method: str, topic: str = "conductor", timeout: float = WAIT, **payload: Any) -> Payload:
-        return self.bus.call(CONTEXT, topic, method, payload, source="test", timeout=timeout)
-
-    def close(self) -> None:
-        self.bus.stop()
-        self.pool.shutdown()
-
-
-@pytest.fixture
-def processes(rabbit: RabbitNode) -> Iterator[Any]:
-    """Yield a function that starts another ``Process``."""
-    with ExitStack() as stack:
-        stack.callback(rabbit.forget, *QUEUES)
-
-        def start(url: str = rabbit.url, **arguments: Any) -> Process:
-            process = Process(url, **arguments)
-            process.bus.start()
-            stack.callback(process.close)
-            return process
-
-        yield start
+# ruff: noqa: F811 - the fixtures are imported
 
 
 @contextmanager

@@ -13,23 +13,10 @@ from jetbridge.rpc import queues
 from jetbridge.rpc import rabbit as receiving
 from jetbridge.rpc.broker import Broker
 from jetbridge.rpc.queues import QueueOptions
-from tests.contract.test_rabbitmq import WAIT, processes  # noqa: F401
+from tests.contract.buses import QUORUM, WAIT, numbers, processes, until  # noqa: F401
 from tests.servers.rabbitmq import RabbitNode
 
-# ruff: noqa: F811
-QUORUM = QueueOptions(quorum=True)
-
-
-def until(condition):
-    end = time.monotonic() + WAIT
-    while not condition():
-        assert time.monotonic() < end
-        time.sleep(0.05)
-
-
-def numbers(process, count):
-    """Wait for ``count`` messages, and return the number that each one carries."""
-    return [process.arrived.get(timeout=WAIT)["number"] for _ in range(count)]
+# ruff: noqa: F811 - the fixtures are imported
 
 
 def is_quorum(rabbit, name):

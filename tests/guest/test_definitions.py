@@ -19,6 +19,7 @@ from jetbridge.virt.guest.spec import CpuTopology, Iommu, Tpm
 from jetbridge.virt.guest.vacate import vacated
 from jetbridge.virt.host_traits import host_traits
 from jetbridge.virt.libvirt.connection import LibvirtConnection
+from tests.guest.hardware import machine_and_addresses
 from tests.unit.extra_specs.samples import ALL_FILES, flavor_and_image_properties, guest_of, random_keys
 from tests.unit.virt.fleets import open_simulated_host
 from tests.unit.virt.guests import FILES, FOLDER, MDEVS, NICS, device, port_nics, request
@@ -98,16 +99,6 @@ def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt,
         except HypervisorError as error:
             refusals[error.message] = written
     assert refusals == {}
-
-
-def machine_and_addresses(xml):
-    root = etree.fromstring(xml)
-    placed = [each for each in root.xpath("devices/*[address/@type='pci']") if each.get("model") != "pcie-root-port"]
-    names = [(each.tag, *each.xpath("@type|mac/@address|target/@dev|source/address/@*")) for each in placed]
-    return root.find("os/type").get("machine"), {
-        (name, *each.xpath("address/@bus|address/@slot|address/@function"))
-        for name, each in zip(names, placed, strict=True)
-    }
 
 
 @pytest.mark.parametrize(("alias", "version"), [("q35", "pc-q35-6.2"), ("pc", "pc-i440fx-6.2")])

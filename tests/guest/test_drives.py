@@ -1,11 +1,9 @@
 """CDs and growing root disks on real libvirt, as a Linux guest sees them."""
 
-import io
 import random
 from contextlib import closing
 from dataclasses import replace
 
-import pycdlib
 import pytest
 
 from jetbridge.errors import NotSupported
@@ -17,36 +15,18 @@ from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.volumes import GuestVolume
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from lab.installer import installer_cds
-from tests.guest.test_moves import upload
-from tests.guest.test_volumes import boot, cloud, image, remove, wait_for_output  # noqa: F401
-from tests.system.drives import cd_mapping, eject, grow, insert
-from tests.system.moves import Guest
-from tests.system.test_cds import WINDOWS, audit, delete_image
+from tests.guest.consoles import wait_for_output
+from tests.guest.hardware import REPORT, labelled_iso
+from tests.guest.storage_cloud import boot, cloud, image  # noqa: F401
+from tests.guest.two_hosts import upload
+from tests.system.drives import WINDOWS, audit, cd_mapping, delete_image, eject, grow, insert
+from tests.system.moves import Guest, remove
 from tests.system.volumes import Volume, new
 from tests.unit.extra_specs.samples import guest_of
 from tests.unit.virt.guests import FILES, FOLDER
 
 # ruff: noqa: F811 - the fixtures are imported
 pytestmark = pytest.mark.timeout(1800)
-
-# Keeps a CD mounted, which locks its tray, and reports what the guest has whenever that changes.
-REPORT = b"""
-report() {
-    cd=$(ls /dev/sr[1-9] 2>/dev/null | tail -n 1)
-    label=$(dd if=${cd:-/dev/null} bs=2048 skip=16 count=1 iflag=direct 2>/dev/null | head -c 43 | tail -c 3)
-    [ -z "$label" ] || grep -q $cd /proc/mounts || mount -t iso9660 -o ro $cd /mnt
-    echo "gib=$(($(cat /sys/block/vda/size) / 2097152)) cd=$label end"
-}
-while :; do now=$(report); [ "$now" = "$last" ] || echo "$now"; last=$now; sleep 1; done &
-"""
-
-
-def labelled_iso(label):
-    iso = pycdlib.PyCdlib()
-    iso.new(vol_ident=label)
-    iso.add_fp(io.BytesIO(bytes(1 << 20)), 1 << 20, "/DATA.;1")
-    iso.write_fp(content := io.BytesIO())
-    return content.getvalue()
 
 
 @pytest.mark.ci

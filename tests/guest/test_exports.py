@@ -1,22 +1,19 @@
 """Exports of real qcow2 disks and firmware state, imported into a fresh installation."""
 
 import filecmp
-import json
 import subprocess
-import sys
-from pathlib import Path
 
 import pytest
 
 from jetbridge.image.tiny import tiny_disk
 from lab.private_host import private_host
-from tests.guest.test_foreign_guests import RealCloud
-from tests.guest.test_moves import upload
+from tests.guest.clouds import RealCloud
+from tests.guest.commands import JETBRIDGE, jetbridge
+from tests.guest.two_hosts import upload
 from tests.system.moves import Guest
 from tests.system.volumes import Volume
-from tests.unit.test_archive import export_bytes
+from tests.unit.archives import export_bytes
 
-JETBRIDGE = Path(sys.executable).with_name("jetbridge")
 SIZE = {"ram": 128, "disk": 1, "OS-FLV-EXT-DATA:ephemeral": 1}
 FILL_BYTES = {"root.qcow2": "0x72", "ephemeral.qcow2": "0x65"}
 
@@ -39,13 +36,6 @@ def source(host):
 def destination():
     with private_host() as host:
         yield from running_cloud(host)
-
-
-def jetbridge(cloud, words, fails=False):
-    """Run the command on the cloud's host, whose libvirt it may read."""
-    done = subprocess.run([JETBRIDGE, *words, "--url", cloud.url], capture_output=True, text=True)
-    assert bool(done.returncode) == fails, done.stderr + cloud.log()[-3000:]
-    return done.stderr if fails or "--json" not in words else json.loads(done.stdout)
 
 
 def folder(cloud, uuid):

@@ -12,7 +12,7 @@ import pytest
 from jetbridge.cli.main import run
 from lab.grub_disk import grub_disk
 from lab.small_linux import READY
-from tests.guest.test_moves import cloud, hosts  # noqa: F401
+from tests.guest.two_hosts import cloud, hosts  # noqa: F401
 from tests.system.moves import Guest, post
 
 RELEASE = "2b609669"

@@ -2,7 +2,6 @@
 
 import base64
 import re
-import struct
 from contextlib import ExitStack
 from dataclasses import replace
 
@@ -21,27 +20,14 @@ from jetbridge.virt.helper import SOCKET_VARIABLE
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from lab.private_host import private_host
 from lab.small_linux import COMMAND_LINE, READY, small_linux
-from tests.guest.test_moves import upload
+from tests.guest.hardware import NV_DEFINE, NV_READ, NV_WRITE, TPM_FUNCTION
+from tests.guest.two_hosts import upload
 from tests.servers.ports import free_port
 from tests.servers.ssh import ssh_command
 from tests.system.cloud import Cloud
+from tests.system.guest_state import audit_text
 from tests.system.moves import Guest, post
-from tests.system.test_guest_state import audit_text
 
-OWNER, INDEX, PASSWORD_SESSION = "40000001", "01000001", "00000009 40000009 0000 00 0000"
-
-
-def tpm_command(code, body, missing=0):
-    """Return a TPM 2.0 command as escapes for printf. The guest appends the ``missing`` bytes."""
-    data = bytes.fromhex(body)
-    return "".join(f"\\{byte:03o}" for byte in struct.pack(">HII", 0x8002, 10 + len(data) + missing, code) + data)
-
-
-NV_DEFINE = tpm_command(0x12A, f"{OWNER} {PASSWORD_SESSION} 0000 000e {INDEX} 000b 00020002 0000 0008")
-NV_READ = tpm_command(0x14E, f"{OWNER} {INDEX} {PASSWORD_SESSION} 0008 0000")
-NV_WRITE = tpm_command(0x137, f"{OWNER} {INDEX} {PASSWORD_SESSION} 0008", missing=10)
-TPM_FUNCTION = """
-tpm() { printf "$1" >/command; (dd if=/command bs=4096 >&3; dd bs=4096 count=1 <&3) 3<>/dev/tpm0 2>/dev/null; }"""
 # Each boot prints what the previous one stored, and stores its own ID.
 # efivarfs makes unknown variables immutable, except under the GUID of Linux's crash records.
 USER_DATA = f"""

@@ -1,49 +1,11 @@
 """On a real libvirtd, no operation changes a guest that is not the server's own."""
 
-import httpx
 import pytest
 
-from jetbridge.config.settings import Settings
-from jetbridge.service.allinone import AllInOne
-from jetbridge.steps.observer import Moment
-from tests.system.cloud import Cloud
-from tests.system.test_restore import copy_databases
+from tests.guest.clouds import RealCloud
+from tests.system.lost_data import copy_databases
 
 FIRST, SECOND = "instance-00000001", "instance-00000002"
-
-
-class RealCloud(Cloud):
-    """The all-in-one service on a private host. A step named ``fail_at`` fails after it has made its change."""
-
-    def __init__(self, host):
-        super().__init__(host.folder, Settings(connection_uri=host.uri, virt_type="qemu"))
-        self.steps, self.fail_at = [], None
-
-    def observe(self, step, moment):
-        if moment is Moment.CHANGED:
-            self.steps.append(step)
-            if step == self.fail_at:
-                raise OSError("injected failure")
-
-    def start(self):
-        self.service = AllInOne(self.settings, None, self.state, port=0, observe=self.observe)
-        self.url = self.service.start()
-        headers = {"OpenStack-API-Version": "compute 2.96"}
-        self.client = httpx.Client(base_url=f"{self.url}/compute/v2.1", headers=headers, timeout=self.deadline)
-        self.wait_hosts_reported()
-
-    def create(self):
-        flavor = self.client.get("/flavors").json()["flavors"][0]["id"]
-        return self.wait(self.boot(flavor, config_drive=True), "ACTIVE", "ERROR")
-
-    def remove(self, server):
-        self.delete(server["id"])
-        self.wait_gone(server["id"])
-        self.update_resources(self.service.host_name)
-
-    def audit(self):
-        findings = self.client.get(f"{self.url}/jetbridge/v1/audit").json()["findings"]
-        return {each["subject"]: each for each in findings}
 
 
 @pytest.fixture(scope="module")

@@ -11,8 +11,8 @@ import pytest
 from jetbridge.model.server import FULL_DISK
 from lab.private_host import private_host
 from lab.small_linux import COMMAND_LINE, READY, small_linux
-from tests.guest.test_foreign_guests import RealCloud
-from tests.guest.test_moves import upload
+from tests.guest.clouds import RealCloud
+from tests.guest.two_hosts import upload
 from tests.system.moves import Guest, post
 
 MIB = 1024**2

@@ -2,7 +2,6 @@
 
 import re
 import shlex
-from dataclasses import replace
 
 import pycdlib
 import pytest
@@ -15,33 +14,18 @@ from lab.cache import PROJECT
 from lab.cloud_image import cloud_image
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from tests.console.steps import submit_password
+from tests.guest.commands import CLOUD_INIT_DONE, follow
 from tests.guest.installed import Guest, Machine, until
-from tests.system.transcript import check_command, commands_of
 
 pytestmark = pytest.mark.timeout(2400)
 
-TUTORIAL = commands_of(PROJECT / "docs/tutorials/gpu-machine.md", "console machine")
 JOB = re.search(r"^ +(nohup .*)$", (PROJECT / "docs/how-to/get-a-gpu.md").read_text(), re.MULTILINE)[1]
 WELCOME = "#cloud-config\nwrite_files: [{path: /etc/motd, content: Welcome}]\n"
-CLOUD_INIT_DONE = "finished at"
 COUNT_BOOTS = "modprobe -a crc32c_generic ext4; mount /dev/vdb /mnt; echo >>/mnt/boots; echo boots: $(wc -l </mnt/boots); umount /mnt; ip -4 a"
 CANVAS_IS_NOT_BLANK = (
     "c => c.getContext('2d').getImageData(0, 0, c.width, c.height).data.some((v, at) => at % 4 < 3 && v)"
 )
 FIXED_IP_NETWORKS = [{"uuid": "default", "fixed_ip": "10.213.0.50"}]
-
-
-def follow(machine, first, end=None, options=""):
-    """Run the tutorial from the command that starts with ``first`` up to the one that starts with ``end``.
-
-    ``options`` are added to each command.
-    """
-
-    def position(text):
-        return text and next(index for index, command in enumerate(TUTORIAL) if command.text.startswith(text))
-
-    for command in TUTORIAL[position(first) : position(end)]:
-        check_command(replace(command, text=f"{command.text} {options}"), machine.shell)
 
 
 @pytest.fixture(scope="module")

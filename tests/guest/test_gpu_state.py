@@ -11,9 +11,9 @@ from jetbridge.model.load import REPORT_KEY
 from jetbridge.virt.in_guest.load_reporter import BOOT_PART, REPORTER, UNIT
 from lab.cloud_image import snapshot_image
 from lab.small_linux import COMMAND_LINE, READY, small_linux
+from tests.guest.commands import CLOUD_INIT_DONE, follow
 from tests.guest.installed import Machine, until
 from tests.guest.reporting import gpu_load
-from tests.guest.test_gpu_machine import CLOUD_INIT_DONE, follow
 
 pytestmark = pytest.mark.timeout(3600)
 

@@ -7,9 +7,9 @@ import pytest
 
 from lab.cloud_image import cloud_image
 from lab.small_linux import COMMAND_LINE, READY, small_linux
+from tests.guest.commands import CLOUD_INIT_DONE, follow
 from tests.guest.installed import Guest, Machine, until
 from tests.guest.reporting import RADEON, gpu_load, idle_actions, load_of
-from tests.guest.test_gpu_machine import CLOUD_INIT_DONE, follow
 
 pytestmark = pytest.mark.timeout(3600)
 

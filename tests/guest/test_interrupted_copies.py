@@ -9,33 +9,10 @@ import httpx
 import libvirt
 import pytest
 
-from jetbridge.config.settings import Settings
 from lab.private_host import private_host
+from tests.guest.clouds import KillableRealCloud, has_job
 from tests.kill.results import check_results
-from tests.system.child import KillableCloud
-from tests.system.moves import Guest, post
-
-
-class KillableRealCloud(KillableCloud):
-    def __init__(self, host):
-        super().__init__(host.folder)
-        self.host, self.deadline = host, 300
-        self.state.mkdir(exist_ok=True)
-
-    def own_fleet(self):
-        return None
-
-    def start(self):
-        self.settings = Settings(connection_uri=self.host.uri, virt_type="qemu")
-        super().start()
-        self.wait_hosts_reported()
-
-    def booted(self, image):
-        """Boot a server, and wait for the line that the built-in image prints."""
-        guest = Guest(self, self.boot(self.flavor(image, {}, ram=64), imageRef=image))
-        assert guest.wait_stable() == "ACTIVE"
-        self.until(guest.disk.with_name("console.log").read_bytes, "the guest boots")
-        return guest
+from tests.system.moves import post
 
 
 @pytest.fixture(scope="module")
@@ -64,10 +41,6 @@ def host_name(service):
 
 def snapshot(guest):
     return post(guest.cloud, f"/compute/v2.1/servers/{guest.id}/action", {"createImage": {"name": "s"}})["image_id"]
-
-
-def has_job(guest):
-    return "None" not in guest.cloud.host.run(f"virsh domjobinfo {guest.id}")
 
 
 @contextmanager

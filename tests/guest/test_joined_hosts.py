@@ -12,6 +12,7 @@ import yaml
 from lab.cache import LabError
 from lab.private_host import private_host
 from lab.small_linux import COMMAND_LINE, READY, small_linux
+from tests.guest.hardware import NV_DEFINE, NV_READ, NV_WRITE, TPM_FUNCTION
 from tests.guest.installed import until
 from tests.guest.joining import (
     STATE,
@@ -28,7 +29,6 @@ from tests.guest.joining import (
     next_boot,
     print_logs,
 )
-from tests.guest.test_firmware_state import NV_DEFINE, NV_READ, NV_WRITE, TPM_FUNCTION
 from tests.stock.server import CONFIG
 
 pytestmark = pytest.mark.timeout(2400)

@@ -4,7 +4,7 @@ import pytest
 
 from jetbridge.virt.guest import build_domain, parse_domain
 from jetbridge.virt.guest.pci_layout import with_pci_layout
-from tests.unit.virt.test_guest_topology import MIXED, guest_with
+from tests.unit.virt.topologies import MIXED, guest_with
 
 
 def virsh(host, command, guest):

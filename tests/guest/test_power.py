@@ -9,9 +9,10 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.service.allinone import AllInOne
 from lab.small_linux import COMMAND_LINE, READY, small_linux
-from tests.guest.test_moves import upload
+from tests.guest.consoles import console, type_in
+from tests.guest.two_hosts import upload
 from tests.system.cloud import Cloud
-from tests.system.moves import Guest, post
+from tests.system.moves import Guest
 
 pytestmark = pytest.mark.timeout(900)
 
@@ -49,19 +50,10 @@ def guest(host):
         cloud.stop()
 
 
-def console(guest):
-    return post(guest.cloud, f"/compute/v2.1/servers/{guest.id}/action", {"os-getConsoleOutput": {}})["output"]
-
-
 def booted(guest):
     """Wait for Linux. Return its boot ID, that of the last boot that ended cleanly, and its sleep states."""
     pattern = rf"(?s)boot=(\w+) clean=(\w*) sleep=(.*?)\..*{READY}"
     return guest.cloud.until(lambda: re.search(pattern, console(guest)), "the guest has booted").groups()
-
-
-def type_in(host, guest, command):
-    """QEMU reads a terminal only while it is open."""
-    host.run(f"(echo '{command}'; sleep 60) >$(virsh ttyconsole {guest.id}) 2>/dev/null &")
 
 
 def state(host, guest):

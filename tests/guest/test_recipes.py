@@ -12,8 +12,8 @@ import pytest
 from jetbridge.model.load import REPORT_KEY
 from jetbridge.model.recipes import JUPYTER_PORT, LICENCE_KEY, RECIPES_KEY
 from lab.recipe_packages import NVIDIA_CARD, image_with_packages
+from tests.guest.commands import follow
 from tests.guest.installed import Machine, until
-from tests.guest.test_gpu_machine import follow
 
 pytestmark = [pytest.mark.timeout(3600), pytest.mark.in_order]
 

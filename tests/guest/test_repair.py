@@ -6,7 +6,7 @@ import pytest
 
 from lab.cache import LabError
 from tests.guest.installed import Guest
-from tests.guest.test_team import ann, machine, service_log  # noqa: F401
+from tests.guest.team_machine import ann, machine, service_log  # noqa: F401
 
 pytestmark = pytest.mark.timeout(2400)
 

@@ -12,17 +12,14 @@ from jetbridge.formats import archive
 from jetbridge.image import tiny
 from jetbridge.service.allinone import AllInOne
 from lab.small_linux import COMMAND_LINE, READY, small_linux
-from tests.guest.test_moves import upload
-from tests.guest.test_power import console, type_in
+from tests.guest.consoles import PROMPT, REPAIR, console, type_in
+from tests.guest.two_hosts import upload
 from tests.system.cloud import Cloud
 from tests.system.moves import Guest, check_audit
 
 pytestmark = pytest.mark.timeout(900)
 
 USER_DATA = b"""echo "root holds: $(head -c 8 /dev/vda | tr -d '\\0')."; printf broken | dd of=/dev/vda conv=fsync"""
-# This Linux has a shell in place of a login prompt. The quotes keep the echo of the command from looking like one.
-PROMPT = 'echo disks: $(ls /dev/[sv]d?) log"in: "'
-REPAIR = "until [ -e /dev/sda ]; do sleep 1; done; echo found: $(head -c 6 /dev/sda); printf repaired >/dev/sda; sync; echo do\\ne"
 
 
 @pytest.fixture(scope="module")

@@ -4,8 +4,8 @@ import pytest
 
 from jetbridge.diagnose.guest_probe import GUEST_SCRIPT, read_boot, since
 from lab.cloud_image import cloud_image
+from tests.guest.commands import follow
 from tests.guest.installed import Machine, until
-from tests.guest.test_gpu_machine import follow
 
 
 @pytest.mark.timeout(3600)

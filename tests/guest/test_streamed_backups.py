@@ -14,8 +14,8 @@ from jetbridge.model.space import MIB
 from jetbridge.virt.xml import parse_xml
 from lab.private_host import private_host
 from lab.small_linux import COMMAND_LINE, small_linux
-from tests.guest.test_interrupted_copies import KillableRealCloud, has_job
-from tests.guest.test_moves import upload
+from tests.guest.clouds import KillableRealCloud, has_job
+from tests.guest.two_hosts import upload
 from tests.system.moves import Guest
 from tests.system.transfers import J, condition_of, leftovers, restore_as_new
 from tests.system.volumes import Volume

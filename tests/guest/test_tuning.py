@@ -12,15 +12,14 @@ from jetbridge.numa.preference import NodePreference
 from jetbridge.virt.guest import GuestOptions, build_domain, parse_domain
 from jetbridge.virt.guest.tuning import tuned
 from jetbridge.virt.libvirt.connection import LibvirtConnection
-from tests.guest.test_definitions import machine_and_addresses
-from tests.guest.test_exports import JETBRIDGE, jetbridge
-from tests.guest.test_foreign_guests import RealCloud
-from tests.guest.test_moves import upload
+from tests.guest.clouds import RealCloud
+from tests.guest.commands import JETBRIDGE, jetbridge
+from tests.guest.hardware import machine_and_addresses
+from tests.guest.two_hosts import upload
+from tests.system.guest_state import audit_text
 from tests.system.moves import Guest, flavor
-from tests.system.test_guest_state import audit_text
 from tests.system.volumes import Volume
-from tests.unit.virt.guests import FLAVOR, SERVER, device, request, translate
-from tests.unit.virt.test_foreign_definition import DESKTOP
+from tests.unit.virt.guests import DESKTOP, FLAVOR, SERVER, device, request, translate
 
 pytestmark = pytest.mark.timeout(900)
 

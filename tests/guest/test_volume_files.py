@@ -10,7 +10,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.model.space import GIB
 from jetbridge.service.allinone import AllInOne
 from lab.small_linux import COMMAND_LINE, small_linux
-from tests.guest.test_moves import upload
+from tests.guest.two_hosts import upload
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import Cloud
 

@@ -1,25 +1,26 @@
 """Volumes on real libvirt, as a Linux guest sees them."""
 
-import base64
 import re
 from contextlib import closing
 from dataclasses import replace
 
-import httpx
 import pytest
 
-from jetbridge.config.settings import Settings
 from jetbridge.model.volume import IO_LIMITS, RBD, VolumeConnection
-from jetbridge.service.allinone import AllInOne
 from jetbridge.virt.guest import GuestOptions, build_domain, parse_domain
 from jetbridge.virt.guest.volumes import GuestVolume, hot_plug_xml
 from jetbridge.virt.libvirt.connection import LibvirtConnection
-from lab.small_linux import COMMAND_LINE, READY, small_linux
-from tests.guest.test_moves import upload
-from tests.system.cloud import Cloud
-from tests.system.moves import Guest, check_audit, post
+from tests.guest.consoles import console, wait_for_output
+from tests.guest.storage_cloud import (
+    boot,
+    cloud,  # noqa: F401
+    image,  # noqa: F401
+)
+from tests.system.moves import check_audit, remove
 from tests.system.volumes import Volume, new
 from tests.unit.virt.guests import SERVER, translate
+
+# ruff: noqa: F811 - the fixtures are imported
 
 pytestmark = pytest.mark.timeout(1800)
 
@@ -42,48 +43,6 @@ while :; do now="disks: $(echo $(report)) end"; [ "$now" = "$last" ] || echo "$n
 SECTORS = 1024**3 // 512
 
 
-@pytest.fixture(scope="module")
-def cloud(host):
-    cloud = Cloud(host.folder)
-    cloud.deadline = 300
-    settings = Settings(virt_type="qemu", service_down_time=600, host="h1", connection_uri=host.uri)
-    cloud.service = AllInOne(settings, None, cloud.state, port=0)
-    cloud.url = cloud.service.start()
-    try:
-        headers = {"OpenStack-API-Version": "compute 2.96"}
-        cloud.client = httpx.Client(base_url=f"{cloud.url}/compute/v2.1", headers=headers, timeout=cloud.deadline)
-        cloud.wait_hosts_reported()
-        yield cloud
-    finally:
-        cloud.stop()
-
-
-@pytest.fixture(scope="module")
-def image(cloud):
-    linux = small_linux()
-    kernel, ramdisk = upload(cloud, "aki", linux.kernel.read_bytes()), upload(cloud, "ari", linux.initrd.read_bytes())
-    options = f"{COMMAND_LINE} loglevel=6"
-    return upload(
-        cloud, "raw", b"system".ljust(1024**2, b"\0"), kernel_id=kernel, ramdisk_id=ramdisk, os_command_line=options
-    )
-
-
-def boot(cloud, name, image, script=b"", **fields):
-    user_data = {"user_data": base64.b64encode(script).decode()} if script else {}
-    guest = Guest(cloud, cloud.boot(cloud.flavor(name, {}, ram=256), imageRef=image, **user_data, **fields))
-    assert guest.wait_stable() == "ACTIVE", cloud.show(guest.id)
-    wait_for_output(guest, READY)
-    return guest
-
-
-def console(guest):
-    return post(guest.cloud, f"/compute/v2.1/servers/{guest.id}/action", {"os-getConsoleOutput": {}})["output"]
-
-
-def wait_for_output(guest, text):
-    guest.cloud.until(lambda: text in console(guest), text, lambda: console(guest), back_off=True)
-
-
 def wait_for_volumes(guest, sizes):
     """Wait until the guest sees exactly these volumes with these sizes in GiB, and return the text on each."""
 
@@ -94,11 +53,6 @@ def wait_for_volumes(guest, sizes):
         return found == sizes and {serial: text for serial, _, text in disks}
 
     return guest.cloud.until(report, f"the guest sees {sizes}", lambda: console(guest), back_off=True)
-
-
-def remove(guest):
-    guest.cloud.delete(guest.id)
-    guest.cloud.wait_gone(guest.id)
 
 
 def test_hot_plugged_volumes_keep_their_data_through_every_operation(cloud, image):

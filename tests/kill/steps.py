@@ -19,3 +19,7 @@ PART_MOMENTS = (Moment.RECORDED, Moment.CHANGED)
 
 def kill_points(kind: str) -> list[KillPoint]:
     return [KillPoint(name, moment) for name in PARTS[kind] for moment in PART_MOMENTS]
+
+
+def kill_point_id(kill_point: KillPoint) -> str:
+    return f"{kill_point.step}-{kill_point.moment}"

@@ -10,11 +10,11 @@ from jetbridge.steps.observer import Moment
 from jetbridge.virt.guest.volumes import volumes_of
 from tests.kill.restarts import killed_at_each
 from tests.system.child import KillPoint
+from tests.system.cinder import attach
+from tests.system.cinder import cinder as cinder
 from tests.system.cloud import fleet, gpu, host
 from tests.system.invariants import check_always
 from tests.system.moves import Guest, check_agreement, delete_all
-from tests.system.test_cinder_connections import attach
-from tests.system.test_cinder_connections import cinder as cinder
 from tests.system.volumes import GPU
 
 

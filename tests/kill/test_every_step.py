@@ -11,7 +11,7 @@ import httpx
 import pytest
 
 from jetbridge.model.workflow import CLAIM_AND_START, POWER, STOP_AND_RELEASE, VOLUME_CHANGES, WORKFLOWS
-from tests.kill.steps import PART_MOMENTS, PARTS, kill_points
+from tests.kill.steps import PART_MOMENTS, PARTS, kill_point_id, kill_points
 from tests.system import points
 from tests.system.allocations import check_allocations
 from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
@@ -65,10 +65,6 @@ def test_a_flow_killed_at_a_message_or_commit_ends_and_leaks_nothing(
     assert cloud.statuses() == ["available"] * 3
     journals.check()
     check_allocations(cloud, ())
-
-
-def kill_point_id(kill_point: KillPoint) -> str:
-    return f"{kill_point.step}-{kill_point.moment}"
 
 
 @pytest.mark.ci

@@ -13,7 +13,7 @@ from jetbridge.steps.observer import Moment
 from jetbridge.steps.runner import Runner
 from jetbridge.virt.connection import LinkLost
 from tests.kill.joined import Fault, KillableJoinedCloud, cut, reconnect_at_once
-from tests.kill.test_moves import action_body
+from tests.kill.moves import action_body
 from tests.system.child import SENT, KillPoint
 from tests.system.invariants import Journals
 from tests.system.joined import JoinedCloud

@@ -6,9 +6,9 @@ import pytest
 
 from jetbridge.model.workflow import CONNECT, COPY_VOLUMES, MOVE_AND_START, RECALL_VOLUMES, SETTLE, WAIT, WORKFLOWS
 from jetbridge.steps.observer import Moment
+from tests.kill.moves import cloud as cloud
 from tests.kill.restarts import killed_at_each
 from tests.kill.results import check_results
-from tests.kill.test_moves import cloud as cloud
 from tests.system.child import KillPoint
 from tests.system.invariants import Journals, check_always
 from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind

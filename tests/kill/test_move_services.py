@@ -9,7 +9,7 @@ import pytest
 
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
-from tests.kill.test_services import SHORT_INTERVALS, KillableServices
+from tests.kill.separate import SHORT_INTERVALS, KillableServices
 from tests.system.child import KillPoint
 from tests.system.cloud import DEADLINE, fleet, gpu, host
 from tests.system.invariants import Journals

@@ -6,13 +6,19 @@ import pytest
 
 from jetbridge.model.workflow import CONNECT, MOVE_AND_START, SETTLE, WORKFLOWS
 from jetbridge.steps.observer import Moment
+from tests.kill.moves import (
+    VOLUME_STEPS,
+    action_body,
+    cloud,  # noqa: F401
+)
 from tests.kill.restarts import killed_at_each
 from tests.kill.results import check_results
-from tests.kill.test_volume_moves import VOLUME_STEPS
 from tests.system.child import KillPoint
 from tests.system.invariants import Journals, check_always
-from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, force_down, prepare
+from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, force_down
 from tests.system.volumes import Volume, check_attachments, check_exclusive
+
+# ruff: noqa: F811 - the fixtures are imported
 
 # name: workflow, actions (the last one is killed), first step, host that cannot start a guest, final status and host
 CASES = {
@@ -60,26 +66,6 @@ def test_the_cases_cover_every_step_of_every_long_workflow():
         for name, step in each.steps.items()
         if name not in ("verify", "wait", *VOLUME_STEPS)
     }
-
-
-@pytest.fixture
-def cloud(killable):
-    killable.write_fleet(every_kind())
-    killable.start()
-    prepare(killable)
-    return killable
-
-
-def action_body(cloud, action, volumes):
-    """Return the request body of the action. For an evacuation, first force the source host down."""
-    if action == "unshelve" and volumes:
-        return None
-    if action == "evacuate":
-        force_down(cloud, "h1")
-    if action == "resize":
-        return {"flavorRef": flavor(cloud, {**EVERYTHING, "pci_passthrough:alias": "GPU:4"})}
-    newest = cloud.sql("SELECT id FROM images ORDER BY created_at DESC")[0][0]
-    return {"createImage": {"name": "x"}, "rebuild": {"imageRef": newest}, "unshelve": {"host": "h2"}}.get(action)
 
 
 @pytest.mark.timeout(900)

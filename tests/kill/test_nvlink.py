@@ -3,8 +3,8 @@
 import pytest
 
 from tests.system.child import SENT, KillPoint, killed_at
+from tests.system.hardware.cards import Board
 from tests.system.hardware.conftest import content
-from tests.system.hardware.test_nvlink import Board
 from tests.system.invariants import check_at_rest
 
 

@@ -11,7 +11,7 @@ import pytest
 from jetbridge.network.embedded import network_id
 from jetbridge.steps.observer import Moment
 from tests.kill.joined import Outage
-from tests.kill.steps import PART_MOMENTS, kill_points
+from tests.kill.steps import PART_MOMENTS, kill_point_id, kill_points
 from tests.system.child import SENT, KillableCloud, KillPoint
 from tests.system.cloud import VF_CARD, VF_SPEC, host
 from tests.system.invariants import Journals, check_at_rest
@@ -23,10 +23,6 @@ FLEET = {"hosts": [host("h1", [VF_CARD])], "config": {"pci": {"device_spec": VF_
 def cloud(killable: KillableCloud) -> KillableCloud:
     killable.write_fleet(FLEET)
     return killable
-
-
-def kill_point_id(kill_point: KillPoint) -> str:
-    return f"{kill_point.step}-{kill_point.moment}"
 
 
 def make_port(cloud: KillableCloud) -> str:

@@ -6,8 +6,8 @@ import pytest
 
 from jetbridge.model.workflow import CLAIM_AND_START, FETCH_VOLUMES, RENEW, STOP_AND_RELEASE, WAIT, WORKFLOWS
 from jetbridge.steps.observer import Moment
+from tests.kill.moves import cloud as cloud
 from tests.kill.restarts import killed_at_each
-from tests.kill.test_moves import cloud as cloud
 from tests.system.child import KillPoint
 from tests.system.invariants import Journals, check_always
 from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind

@@ -5,9 +5,9 @@ import pytest
 from jetbridge.model.mobility import STAY_KEY
 from jetbridge.model.workflow import RENEW, WAIT, WORKFLOWS
 from jetbridge.steps.observer import Moment
+from tests.kill.moves import VOLUME_STEPS
 from tests.kill.restarts import killed_at_each
-from tests.kill.test_results import RELEASES, assert_rescued_and_back
-from tests.kill.test_volume_moves import VOLUME_STEPS
+from tests.kill.results import RELEASES, assert_rescued_and_back
 from tests.system.child import KillPoint
 from tests.system.invariants import check_always
 from tests.system.moves import Guest, check_agreement, delete_all

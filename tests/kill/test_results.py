@@ -13,7 +13,7 @@ from jetbridge.network.embedded import network_id
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.kill.joined import Fault, KillableJoinedCloud
-from tests.kill.results import check_results
+from tests.kill.results import RELEASES, assert_rescued_and_back, check_results
 from tests.system import drives
 from tests.system.block_storage import BlockStorage
 from tests.system.child import CleanStop, KillableCloud, KillPoint
@@ -22,7 +22,6 @@ from tests.system.moves import Guest, check_agreement, flavor, force_down, post,
 from tests.system.volumes import GPU, Volume, check_attachments, check_no_copies, hosts
 
 KILLED, STOPPED, CONTROLLER_STOPPED = "killed", "stopped", "controller_stopped"
-RELEASES = GPU | {"jetbridge:release_on_stop": "true"}
 CASES = {}
 """The scenario of each kind, and the steps in which it is interrupted."""
 CI_FAULTS = {
@@ -310,12 +309,6 @@ def rebuild(cloud, interrupted):
     with interrupted():
         cloud.act(guest.id, "rebuild", {"imageRef": image})
     assert_runs(guest)
-
-
-def assert_rescued_and_back(guest, devices):
-    assert (guest.wait_stable(), guest.disk.parent.name, len(guest.devices)) == ("RESCUE", "rescue", devices)
-    assert guest.xml.count(f'"{guest.disk.parent.parent}/disk"') == 1
-    assert (guest.do("unrescue"), guest.read()) == ("ACTIVE", guest.id)
 
 
 @case("rescue", "plug-disks", "prepare-rescue", "start-rescue")

@@ -6,9 +6,9 @@ import httpx
 import pytest
 
 from jetbridge.steps.observer import Moment
-from tests.kill.results import check_results
+from tests.kill.transfers import check_clean
 from tests.system.child import KillPoint
-from tests.system.moves import Guest, check_agreement
+from tests.system.moves import Guest
 from tests.system.transfers import (
     J,
     archive_of,
@@ -18,7 +18,7 @@ from tests.system.transfers import (
     restore_as_new,
     restore_in_place,
 )
-from tests.system.volumes import GPU, Volume, check_attachments, hosts
+from tests.system.volumes import GPU, Volume, hosts
 
 LARGE = "x" * (24 << 20)
 
@@ -28,15 +28,6 @@ def cloud(killable):
     killable.write_fleet(hosts())
     killable.start()
     return killable
-
-
-def check_clean(cloud):
-    check_agreement(cloud)
-    for name in ("h1", "h2"):
-        cloud.update_resources(name)
-    cloud.until(lambda: not leftovers(cloud.state), "nothing is left", lambda: leftovers(cloud.state))
-    check_attachments(cloud)
-    check_results(cloud)
 
 
 def test_a_killed_download_leaves_the_guest_running_and_the_next_one_works(cloud):

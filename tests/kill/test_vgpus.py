@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from jetbridge.steps.observer import Moment
-from tests.kill.steps import PART_MOMENTS
+from tests.kill.steps import PART_MOMENTS, kill_point_id
 from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
 from tests.system.cloud import host, simulated
 from tests.system.invariants import check_at_rest
@@ -37,10 +37,6 @@ DELETE = [*(KillPoint("vgpus", moment, skip=1) for moment in PART_MOMENTS), Kill
 def cloud(killable: KillableCloud) -> KillableCloud:
     killable.write_fleet({"hosts": [HOST]})
     return killable
-
-
-def kill_point_id(kill_point: KillPoint) -> str:
-    return f"{kill_point.step}-{kill_point.moment}"
 
 
 def check_no_vgpu_is_owned(cloud: KillableCloud) -> None:

@@ -7,6 +7,7 @@ import pytest
 from jetbridge.model.workflow import COPY_VOLUMES, FETCH_VOLUMES, RECALL_VOLUMES, RETURN_VOLUMES, WORKFLOWS
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
+from tests.kill.moves import VOLUME_STEPS
 from tests.kill.restarts import killed_at_each
 from tests.kill.results import check_results
 from tests.system.child import SENT, KillPoint
@@ -14,8 +15,6 @@ from tests.system.cloud import fleet, gpu, host
 from tests.system.moves import Guest, check_agreement, delete_all
 from tests.system.volumes import GPU, Volume, check_attachments, check_no_copies, volume_files
 
-VOLUME_STEPS = {FETCH_VOLUMES, COPY_VOLUMES, RETURN_VOLUMES, RECALL_VOLUMES}
-"""The steps of a server's workflows that run only if a volume changes its host."""
 FETCHED, DEACTIVATED = KillPoint("fetch_volume", SENT), KillPoint("deactivate_volume", SENT)
 CASES = {}
 """Each scenario, with the steps and calls in which it is killed."""

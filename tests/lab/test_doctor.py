@@ -5,7 +5,7 @@ from contextlib import closing
 
 from jetbridge.client.api import Client
 from tests.lab.cloud import PASSWORD
-from tests.lab.test_scan import by_sysfs
+from tests.lab.sysfs import by_sysfs
 
 
 def assert_agrees_with_sysfs(result, machine):

@@ -12,6 +12,7 @@ from lab.hardware import ALL
 from lab.machine import Machine
 from tests.lab.cloud import Cloud
 from tests.lab.conftest import Scenario
+from tests.lab.sysfs import by_sysfs
 
 
 def test_scan_agrees_with_sysfs_and_libvirt(cloud: Cloud, scenario: Scenario) -> None:
@@ -35,24 +36,6 @@ def test_scan_agrees_with_sysfs_and_libvirt(cloud: Cloud, scenario: Scenario) ->
 
 def _facts(row: dict[str, Any]) -> tuple[Any, ...]:
     return (row["vendor_id"], row["product_id"], row["numa_node"], row["iommu_group"], row["driver"])
-
-
-def by_sysfs(machine: Machine) -> dict[str, tuple[Any, ...]]:
-    output = machine.run(
-        "cd /sys/bus/pci/devices; for a in *; do read v <$a/vendor; read d <$a/device; read n <$a/numa_node;"
-        " echo $a $v $d $n $(readlink $a/iommu_group || echo -) $(readlink $a/driver || echo -); done",
-    )
-    found: dict[str, tuple[Any, ...]] = {}
-    for line in output.splitlines():
-        address, vendor, product, node, group, driver = line.split()
-        found[address] = (
-            vendor.removeprefix("0x"),
-            product.removeprefix("0x"),
-            None if int(node) < 0 else int(node),
-            None if group == "-" else group.rsplit("/", 1)[-1],
-            None if driver == "-" else driver.rsplit("/", 1)[-1],
-        )
-    return found
 
 
 def by_libvirt(machine: Machine) -> dict[str, tuple[Any, ...]]:

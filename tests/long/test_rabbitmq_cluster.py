@@ -8,8 +8,7 @@ from contextlib import ExitStack, closing, contextmanager
 import pytest
 
 from jetbridge.rpc.queues import QueueOptions
-from tests.contract.test_rabbitmq import WAIT, Process
-from tests.contract.test_rabbitmq_queues import QUORUM, numbers, until
+from tests.contract.buses import QUORUM, WAIT, Process, numbers, until
 from tests.servers.rabbitmq import RabbitCluster
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]

@@ -20,29 +20,13 @@ from jetbridge.pci.eligible import AffinityCells
 from jetbridge.pci.fit import Choice, acceptable, fit, pick_devices
 from jetbridge.pci.flavor import requests_from_flavor
 from jetbridge.pci.pool import pool_key, pools_of
-from jetbridge.pci.request import PciRequest, requests_from_json
+from jetbridge.pci.request import PciRequest
+from tests.peer.pci_values import devices_of, requests_of
 from tests.peer.process import Peer, PeerRaised
 from tests.peer.questions import Draw
 from tests.unit.pci.build import Facts
 
 CASE_COUNT = 2000
-
-
-def devices_of(rows: list[dict[str, Any]], lines: list[str]) -> list[PciDevice]:
-    """Build devices as the inventory does, skipping those that match no device_spec."""
-    specs, found = parse_device_specs(lines, Facts()), []
-    for row in rows:
-        spec = first_match(specs, row)
-        if spec is not None:
-            kind = DeviceType(row["dev_type"])
-            facts = {key: row[key] for key in ("address", "vendor_id", "product_id", "numa_node", "parent_addr")}
-            status = Status.AVAILABLE if row.get("free", True) else Status.ALLOCATED
-            found.append(PciDevice(1, **facts, dev_type=kind, status=status, pool_tags=spec.pool_tags(kind)))
-    return found
-
-
-def requests_of(wanted: list[dict[str, Any]]) -> tuple[PciRequest, ...]:
-    return requests_from_json({"requests": wanted})
 
 
 def as_json(case: object) -> str:

@@ -15,8 +15,8 @@ from jetbridge.pci.eligible import AffinityCells
 from jetbridge.pci.fit import Choice, Refusal, fit, pick_devices
 from jetbridge.pci.pool import pools_of
 from jetbridge.pci.request import PciRequest
+from tests.peer.pci_values import devices_of, requests_of
 from tests.peer.process import Peer, PeerRaised
-from tests.peer.test_agreement import devices_of, requests_of
 
 IDS = {"vendor_id": "10de", "product_id": "1eb8"}
 CELLS = [{"id": at, "cpus": [at], "pinnable": [], "memory_mb": 1, "siblings": [[at]], "socket": at} for at in range(2)]

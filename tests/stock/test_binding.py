@@ -11,8 +11,8 @@ from jetbridge.virt.host_boot.script import SCRIPT
 from lab.cache import LAB
 from lab.hardware import CPU
 from lab.stock_host import GPU_IDS, RELEASES, Board, reboot, stock_host
+from tests.stock.guests import BOOTED
 from tests.stock.server import SECONDS, Server, install_tutorial, tutorial
-from tests.stock.test_stock_host import BOOTED
 from tests.system.transcript import matches
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)

@@ -6,8 +6,8 @@ from lab.small_linux import COMMAND_LINE, READY, small_linux
 from lab.stock_host import GPU_IDS
 from tests.guest.installed import Guest
 from tests.guest.reporting import idle_actions, small_linux_reporting
+from tests.stock.guests import BOOTED
 from tests.stock.server import CONFIG, SECONDS
-from tests.stock.test_stock_host import BOOTED
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 

@@ -4,8 +4,8 @@ import pytest
 
 from lab.small_linux import COMMAND_LINE, small_linux
 from tests.guest.isolation import LIBVIRT_NETWORK, USER_DATA, Isolation, attempts, declare_shares
+from tests.stock.guests import IGNORES_POWER_BUTTON, boot_log
 from tests.stock.server import SECONDS
-from tests.stock.test_stock_host import IGNORES_POWER_BUTTON, boot_log
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 

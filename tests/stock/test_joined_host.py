@@ -13,8 +13,8 @@ from jetbridge.config.settings import Settings
 from jetbridge.service.allinone import AllInOne
 from lab.stock_host import CONTROLLER, reboot, stock_host
 from tests.servers.ports import free_port
+from tests.stock.guests import BOOTED, IGNORES_POWER_BUTTON, act, snapshot
 from tests.stock.server import CONFIG, SECONDS, Server
-from tests.stock.test_stock_host import BOOTED, IGNORES_POWER_BUTTON, act, snapshot
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 

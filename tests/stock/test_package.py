@@ -11,8 +11,8 @@ from jetbridge.virt.routed.names import UNIT as RESPONDER
 from lab.small_linux import COMMAND_LINE, small_linux
 from lab.stock_host import GPU_IDS, RELEASES
 from tests.guest.installed import build_wheel
+from tests.stock.guests import BOOTED
 from tests.stock.server import CONFIG, SECONDS, build_package, install_tutorial, tutorial
-from tests.stock.test_stock_host import BOOTED
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 

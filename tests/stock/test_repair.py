@@ -4,10 +4,10 @@ import pytest
 
 from lab.small_linux import COMMAND_LINE, small_linux
 from lab.stock_host import GPU_IDS
-from tests.guest.test_drives import REPORT, labelled_iso
-from tests.guest.test_rescue import PROMPT, REPAIR
+from tests.guest.consoles import PROMPT, REPAIR
+from tests.guest.hardware import REPORT, labelled_iso
+from tests.stock.guests import IGNORES_POWER_BUTTON, act, boot_log
 from tests.stock.server import CONFIG, SECONDS
-from tests.stock.test_stock_host import IGNORES_POWER_BUTTON, act, boot_log
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 

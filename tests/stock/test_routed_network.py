@@ -11,8 +11,8 @@ import pytest
 from jetbridge.model.host_network import BRIDGE, tap_name
 from jetbridge.virt.routed.bridge import LIBVIRT_STATUS
 from lab.stock_host import reboot
+from tests.stock.guests import BOOTED, IGNORES_POWER_BUTTON, act
 from tests.stock.server import CONFIG, SECONDS
-from tests.stock.test_stock_host import BOOTED, IGNORES_POWER_BUTTON, act
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 

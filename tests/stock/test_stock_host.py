@@ -3,55 +3,23 @@
 import base64
 import json
 import re
-import time
-import warnings
 
 import pytest
 
-from jetbridge.image import tiny
 from jetbridge.model.footprint import RELEASE_KEY
 from jetbridge.virt.apparmor import GUEST_RULES, LOCAL_GUEST_RULES
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from lab.stock_host import GPU_IDS, reboot
 from tests.guest.installed import Guest
+from tests.stock.guests import BOOTED, IGNORES_POWER_BUTTON, act, boot_log, snapshot
 from tests.stock.server import CONFIG, SECONDS, tutorial
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 
-BOOTED = tiny.MESSAGE.decode().strip()
-IGNORES_POWER_BUTTON = {"os_shutdown_timeout": "1"}
 # Reports the GPU, a text from the image under the root disk, and a text that an earlier boot wrote to the disk.
 USER_DATA = """/usr/bin/lspci -n
 echo image: $(dd if=/dev/vda bs=512 count=1 | tr -d '\\0') earlier: $(dd if=/dev/vda bs=512 skip=1024 count=1 | tr -d '\\0')
 echo written | dd of=/dev/vda bs=512 seek=1024 conv=fsync"""
-
-
-def act(guest, action, argument=None, status="ACTIVE"):
-    guest.act(action, argument)
-    return guest.wait(status)
-
-
-def snapshot(server, guest):
-    image = guest.act("createImage", {"name": "snapshot"})["image_id"]
-    guest.wait("ACTIVE")
-    assert server.request("GET", f"/image/v2/images/{image}").json()["status"] == "active"
-    return image
-
-
-def boot_log(guest, earlier_boots=0):
-    """Wait for Linux, and return the output of this boot.
-
-    Its kernel sometimes deadlocks early on the emulated AMD-V. A reset keeps the same QEMU process, profile and devices.
-    """
-    for _ in range(6):
-        deadline = time.monotonic() + 300
-        while time.monotonic() < deadline:
-            if len(boots := guest.log().split(READY)) > earlier_boots + 1:
-                return boots[earlier_boots]
-            time.sleep(5)
-        warnings.warn("Linux did not boot within five minutes, and was reset", stacklevel=2)
-        guest.virsh("reset")
-    pytest.fail(f"Linux did not boot:\n{guest.log()}")
 
 
 def assert_has_gpu_and_data(log):

@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.stock.guests import IGNORES_POWER_BUTTON, act
 from tests.stock.server import CONFIG, SECONDS
-from tests.stock.test_stock_host import IGNORES_POWER_BUTTON, act
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 

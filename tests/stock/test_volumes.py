@@ -4,8 +4,8 @@ import pytest
 
 from lab.small_linux import COMMAND_LINE, small_linux
 from lab.stock_host import GPU_IDS
+from tests.stock.guests import IGNORES_POWER_BUTTON, act, boot_log
 from tests.stock.server import CONFIG, SECONDS
-from tests.stock.test_stock_host import IGNORES_POWER_BUTTON, act, boot_log
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 

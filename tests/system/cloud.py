@@ -368,3 +368,18 @@ def running(folder: Path, content: Mapping[str, Any], settings: Settings | None 
         yield cloud
     finally:
         cloud.stop()
+
+
+def hypervisor(cloud: Cloud, name: str) -> SimulatedConnection:
+    assert cloud.service is not None
+    connection = cloud.hypervisor(name)
+    assert isinstance(connection, SimulatedConnection)
+    return connection
+
+
+IN_PLACEMENT = {"pci": {"report_in_placement": True}, "filter_scheduler": {"pci_in_placement": True}}
+
+
+def in_placement(*hosts: dict[str, Any], **pci: Any) -> dict[str, Any]:
+    config = {**IN_PLACEMENT, "pci": {**IN_PLACEMENT["pci"], **pci}}
+    return fleet(*hosts, **config)

@@ -55,3 +55,25 @@ def cds_in(guest):
 
 def cd_files(guest):
     return list(guest.cloud.state.glob("sim/*/guests/instance-*/*.iso"))
+
+
+WINDOWS = {
+    "os_type": "windows",
+    "hw_firmware_type": "uefi",
+    "os_secure_boot": "required",
+    "hw_tpm_version": "2.0",
+    "hw_disk_bus": "sata",
+    "hw_volume_bus": "sata",
+    "hw_vif_model": "e1000e",
+}
+
+
+def delete_image(cloud, image):
+    return cloud.client.delete(f"{cloud.url}/image/v2/images/{image}")
+
+
+def audit(cloud):
+    return cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"]
+
+
+RESUME_FAILS = {"fail": {"resume_domain": {"error": "cannot acquire state change lock"}}}

@@ -173,3 +173,10 @@ async def _cancel_all():
     for task in tasks:
         task.cancel()
     await asyncio.gather(*tasks, return_exceptions=True)
+
+
+def with_hello(**changes):
+    def change(agent):
+        agent._hello = agent._hello.model_copy(update={key: value(agent._hello) for key, value in changes.items()})
+
+    return change

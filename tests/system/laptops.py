@@ -86,3 +86,7 @@ class Site(ReservationClient):
             if each["name"] not in ("tiny", "debian-13"):
                 self.ok("DELETE", f"/image/v2/images/{each['id']}")
         self.cloud.execute_sql("DELETE FROM key_pairs")
+
+
+def properties(site, name):
+    return site.cloud.show(site.view(name)["id"])["metadata"]

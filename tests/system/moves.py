@@ -212,3 +212,8 @@ class Guest:
 
     def read(self):
         return read_data(self.disk)
+
+
+def remove(guest):
+    guest.cloud.delete(guest.id)
+    guest.cloud.wait_gone(guest.id)

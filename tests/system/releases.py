@@ -13,6 +13,7 @@ from alembic.script import ScriptDirectory
 
 from jetbridge.db import migrations
 from jetbridge.service.statedir import make_state_dir
+from tests.system.moves import Guest
 
 FIRST, SECOND, THIRD = (Path(__file__).parents[1] / f"data/{name}-release" for name in ("first", "second", "third"))
 FOURTH, FIFTH = FIRST.with_name("fourth-release"), FIRST.with_name("fifth-release")
@@ -61,3 +62,7 @@ def move_to_server(path, url, revision):
                 sequence = sa.func.pg_get_serial_sequence(table.name, key.name)
                 target.execute(sa.select(sa.func.setval(sequence, sa.func.max(key))))
     path.unlink()
+
+
+def guests_by_name(cloud):
+    return {each["name"]: Guest(cloud, each["id"]) for each in cloud.client.get("/servers").json()["servers"]}

@@ -73,3 +73,9 @@ class Teams:
 
 def host_of(server):
     return server["OS-EXT-SRV-ATTR:host"]
+
+
+def log_in(cloud, name, password):
+    identity = {"methods": ["password"], "password": {"user": {"name": name, "password": password}}}
+    response = cloud.client.post(f"{cloud.url}/identity/v3/auth/tokens", json={"auth": {"identity": identity}})
+    return {"X-Auth-Token": response.headers["X-Subject-Token"]}

@@ -5,9 +5,9 @@ This is not in test_accelerators.py, whose cloud runs for the whole module: a Ra
 
 from __future__ import annotations
 
+from tests.system.accelerators import Accelerators, accelerator_host
 from tests.system.cloud import fleet, gpu, host
 from tests.system.conftest import Launch
-from tests.system.test_accelerators import Accelerators, accelerator_host
 
 
 def test_an_accelerator_in_use_that_moves_to_pci_is_withheld_without_an_audit_finding(launch: Launch) -> None:

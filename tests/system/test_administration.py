@@ -15,6 +15,7 @@ from tests.servers.certificates import Certificates
 from tests.system.clients import openstack_client
 from tests.system.cloud import Cloud, fleet, gpu, host, running
 from tests.system.firmware import add_image
+from tests.system.teams import log_in
 from tests.unit.api.app import PasswordFile
 
 pytestmark = pytest.mark.slow
@@ -45,12 +46,6 @@ def jetbridge(tmp_path, monkeypatch, capsys):
         return output.err if code else output.out
 
     return command
-
-
-def log_in(cloud, name, password):
-    identity = {"methods": ["password"], "password": {"user": {"name": name, "password": password}}}
-    response = cloud.client.post(f"{cloud.url}/identity/v3/auth/tokens", json={"auth": {"identity": identity}})
-    return {"X-Auth-Token": response.headers["X-Subject-Token"]}
 
 
 def status(cloud, url="/flavors", **credentials):

@@ -13,14 +13,14 @@ from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.system.backups import BACKUPS, HOSTS, Nightly
 from tests.system.backups import nightly as nightly
 from tests.system.cloud import fleet, gpu, host
+from tests.system.guest_state import EPHEMERAL, TPM, boot_uefi, firmware_state
 from tests.system.joined import JoinedCloud
 from tests.system.moves import Guest, check_audit, flavor, force_down
 from tests.system.routed import adopt
 from tests.system.teams import VISION, with_users
-from tests.system.test_guest_state import EPHEMERAL, TPM, boot_uefi, firmware_state
 from tests.system.transfers import more_than_the_sockets_hold
 from tests.system.volumes import GPU, Volume, boot, new
-from tests.unit.test_archive import ROOT, export_bytes
+from tests.unit.archives import ROOT, export_bytes
 
 pytestmark = pytest.mark.all_in_one
 slow = pytest.mark.slow

@@ -11,8 +11,7 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.guest import hostdev_xml
-from jetbridge.virt.simulated import SimulatedConnection
-from tests.system.cloud import T4, Cloud, fleet, gpu, host, new_cloud
+from tests.system.cloud import T4, Cloud, fleet, gpu, host, hypervisor, new_cloud
 from tests.system.conftest import Launch
 from tests.system.invariants import check_at_rest
 
@@ -25,13 +24,6 @@ def boot(cloud: Cloud) -> str:
     server_id = cloud.boot(cloud.flavor(f"f-{uuid.uuid4()}", {"pci_passthrough:alias": "GPU:1"}))
     cloud.wait(server_id, "ACTIVE")
     return server_id
-
-
-def hypervisor(cloud: Cloud, name: str) -> SimulatedConnection:
-    assert cloud.service is not None
-    connection = cloud.hypervisor(name)
-    assert isinstance(connection, SimulatedConnection)
-    return connection
 
 
 def domain_of(cloud: Cloud, server_id: str) -> str:

@@ -8,20 +8,10 @@ from jetbridge.cli.main import run
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.simulated.disks import read_data
 from tests.system.cloud import running
-from tests.system.drives import add_iso, cd_files, cd_mapping, cds_in, eject, insert
+from tests.system.drives import WINDOWS, add_iso, audit, cd_files, cd_mapping, cds_in, delete_image, eject, insert
 from tests.system.moves import Guest, check_agreement, delete_all, flavor, force_down
 from tests.system.queues import RELEASE
 from tests.system.volumes import GPU, Volume, boot, create, hosts, new
-
-WINDOWS = {
-    "os_type": "windows",
-    "hw_firmware_type": "uefi",
-    "os_secure_boot": "required",
-    "hw_tpm_version": "2.0",
-    "hw_disk_bus": "sata",
-    "hw_volume_bus": "sata",
-    "hw_vif_model": "e1000e",
-}
 
 
 @pytest.fixture(scope="module")
@@ -44,16 +34,8 @@ def from_iso(cloud, image, *mappings, specs=None, **size):
     return guest
 
 
-def delete_image(cloud, image):
-    return cloud.client.delete(f"{cloud.url}/image/v2/images/{image}")
-
-
 def drives(guest):
     return [(each.device, each.bus, each.boot_order) for each in parse_domain(guest.xml).disks]
-
-
-def audit(cloud):
-    return cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"]
 
 
 def test_windows_gets_its_firmware_its_drivers_and_disks_that_its_installer_sees(cloud):

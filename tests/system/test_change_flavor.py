@@ -18,8 +18,7 @@ from tests.system.moves import (
 from tests.system.queues import RELEASE, WAIT, Queue, gpus
 from tests.system.reservations import ReservationClient, reservation_settings
 from tests.system.teams import host_of, with_users
-from tests.system.test_release_hardware import with_drives
-from tests.system.test_used_devices import DRIVE, NVME
+from tests.system.used_devices import DRIVE, NVME, with_drives
 
 pytestmark = pytest.mark.all_in_one
 

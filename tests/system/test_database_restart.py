@@ -11,7 +11,7 @@ from tests.conftest import DatabaseServers
 from tests.servers.databases import SERVERS
 from tests.system.cloud import fleet, gpu, host
 from tests.system.conftest import Launch
-from tests.system.test_boot_races import check_journals
+from tests.system.races import check_journals
 
 SERVERS_WANTED = 20
 DEVICES = 10

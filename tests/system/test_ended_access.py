@@ -20,7 +20,7 @@ from tests.system.cloud import fleet, host, running
 from tests.system.moves import Guest, flavor
 from tests.system.releases import SECOND as SECOND_RELEASE
 from tests.system.teams import Teams, with_users
-from tests.unit.test_archive import export_bytes
+from tests.unit.archives import export_bytes
 
 pytestmark = pytest.mark.all_in_one
 

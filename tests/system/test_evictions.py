@@ -14,8 +14,8 @@ from jetbridge.steps.observer import Moment
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest
 from tests.system.queues import PREEMPTIBLE, RELEASE, gpus, limit
+from tests.system.released_servers import domain, hypervisor
 from tests.system.reservations import ReservationClient, reservation_settings
-from tests.system.test_release import domain, hypervisor
 from tests.system.volumes import Volume
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]

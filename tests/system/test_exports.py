@@ -15,12 +15,12 @@ from jetbridge.db.clock import utcnow
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.system.cloud import fleet, gpu, host, running
+from tests.system.guest_state import EPHEMERAL, TPM, boot_uefi, firmware_state
 from tests.system.moves import Guest, flavor
 from tests.system.teams import Teams, with_users
-from tests.system.test_guest_state import EPHEMERAL, TPM, boot_uefi, firmware_state
 from tests.system.transfers import more_than_the_sockets_hold
 from tests.system.volumes import Volume, boot, new
-from tests.unit.test_archive import ROOT, export_bytes
+from tests.unit.archives import ROOT, export_bytes
 
 pytestmark = pytest.mark.all_in_one
 GPU = {"pci_passthrough:alias": "GPU:1"}

@@ -15,8 +15,8 @@ from tests.system import volumes
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.system.firmware import add_image, boot, change_firmware, firmware
+from tests.system.lost_data import recover, unused_disks
 from tests.system.moves import KINDS, Guest, delete_all, every_kind, flavor, force_down, post, prepare
-from tests.system.test_lost_disks import recover, unused_disks
 from tests.system.volumes import GPU, Volume
 
 TURNS = GPU | {"jetbridge:release_on_stop": "true"}

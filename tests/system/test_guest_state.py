@@ -11,14 +11,22 @@ from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.servers.ports import free_port
-from tests.system.cloud import fleet, gpu, host, new_cloud, running
-from tests.system.moves import HOSTS, Guest, check_agreement, delete_all, flavor, force_down, post
+from tests.system.cloud import fleet, gpu, host, hypervisor, new_cloud, running
+from tests.system.guest_state import (
+    EPHEMERAL,
+    TPM,
+    attach,
+    attach_disk,
+    audit_text,
+    boot_uefi,
+    firmware_state,
+    last_action_details,
+    tpm_file,
+)
+from tests.system.moves import HOSTS, Guest, check_agreement, delete_all, force_down
 from tests.system.restores import end_holds
-from tests.system.test_boot_reconcile import hypervisor
 
 pytestmark = pytest.mark.all_in_one
-TPM = {"hw:tpm_version": "2.0"}
-EPHEMERAL = {"OS-FLV-EXT-DATA:ephemeral": 1}
 FLEET = fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)]))
 
 
@@ -36,25 +44,6 @@ def cloud(shared):
     delete_all(shared)
     shared.until(lambda: not shared.sql("SELECT name FROM shelved_firmware"), "no firmware state is stored")
     assert list(shared.state.glob("sim/*/swtpm/*")) == []
-
-
-def boot_uefi(cloud, specs=TPM, **size):
-    body = {"disk_format": "raw", "container_format": "bare", "hw_firmware_type": "uefi"}
-    image = post(cloud, "/image/v2/images", body)["id"]
-    headers = {"Content-Type": "application/octet-stream"}
-    cloud.client.put(f"{cloud.url}/image/v2/images/{image}/file", content=bytes(512), headers=headers)
-    guest = Guest(cloud, cloud.boot(flavor(cloud, specs, **size), imageRef=image, host="h1"))
-    assert guest.wait_stable() == "ACTIVE", cloud.show(guest.id)
-    return guest
-
-
-def tpm_file(guest):
-    return guest.cloud.state / "sim" / guest.host / "swtpm" / guest.id / "tpm2/tpm2-00.permall"
-
-
-def firmware_state(guest):
-    """The simulator gives every new TPM and variable store random content."""
-    return guest.disk.with_name("nvram.fd").read_text(), tpm_file(guest).read_text()
 
 
 def rebuild(guest, **more):
@@ -241,27 +230,6 @@ def test_a_rebuild_erases_ephemeral_data_and_the_tpm_unless_told_to_preserve_the
 
     assert (rebuild(guest, preserve_ephemeral=True), contents()) == ("ACTIVE", ("", "dataset", True))
     assert (rebuild(guest), contents()) == ("ACTIVE", ("", "", False))
-
-
-def attach(guest, xml):
-    [name] = guest.cloud.domains(guest.host)
-    hypervisor(guest.cloud, guest.host).attach_device(name, xml)
-
-
-def attach_disk(guest, path):
-    Path(path).touch()
-    attach(guest, f"<disk type='file' device='disk'><source file='{path}'/><target dev='vdb' bus='virtio'/></disk>")
-
-
-def audit_text(cloud):
-    return " ".join(each["text"] for each in cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"])
-
-
-def last_action_details(guest):
-    actions = f"/servers/{guest.id}/os-instance-actions"
-    request = guest.cloud.client.get(actions).json()["instanceActions"][0]["request_id"]
-    found = guest.cloud.client.get(f"{actions}/{request}").json()["instanceAction"]["events"]
-    return " ".join(each["details"] or "" for each in found)
 
 
 def test_a_disk_and_a_folder_added_by_hand_stay_on_the_host_and_are_named_when_the_server_leaves(cloud, tmp_path):

@@ -16,9 +16,9 @@ from jetbridge.virt.guest.spec import CpuTopology
 from jetbridge.virt.simulated.guest import with_ports
 from jetbridge.virt.xml import parse_xml
 from tests.system.cloud import T4, Cloud, fleet, gpu, host, running
+from tests.system.lost_data import back_up, recover, unused_disks
 from tests.system.moves import KINDS, Guest, check_agreement, delete_all, flavor, prepare
-from tests.system.test_lost_disks import back_up, recover, unused_disks
-from tests.unit.test_archive import ROOT, export_bytes
+from tests.unit.archives import ROOT, export_bytes
 
 pytestmark = pytest.mark.all_in_one
 TURNS = {"pci_passthrough:alias": "GPU:1", "jetbridge:release_on_stop": "true"}

@@ -11,8 +11,8 @@ from tests.system.joined import JoinedCloud
 from tests.system.loads import BUSY, IDLE, IDLE_LIMIT, UNTIL_DUE, UNTIL_WARNED, Loads
 from tests.system.moves import Guest
 from tests.system.queues import MODELS, WAIT, gpus, one_gpu_per_model
+from tests.system.restored_operations import restore
 from tests.system.teams import with_users
-from tests.system.test_restored_operations import restore
 
 pytestmark = pytest.mark.all_in_one
 ALWAYS = {"jetbridge:idle_release": "always"}

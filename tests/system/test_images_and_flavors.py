@@ -17,7 +17,7 @@ from jetbridge.cli.main import run
 from jetbridge.formats.qcow2 import is_truncated
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.unit.image.files import iso
-from tests.unit.image.test_firmware import ESP, as_qcow2, gpt_disk
+from tests.unit.image.partitions import ESP, as_qcow2, gpt_disk
 
 pytestmark = pytest.mark.all_in_one
 

@@ -5,7 +5,7 @@ import pytest
 from jetbridge.cli.main import run as jetbridge
 from tests.system.moves import Guest, flavor
 from tests.system.volumes import Volume, hosts
-from tests.unit.test_archive import FLAVOR, ROOT, export_bytes
+from tests.unit.archives import FLAVOR, ROOT, export_bytes
 
 pytestmark = pytest.mark.all_in_one
 CLEAR_SCREEN = "\x1b[2J"

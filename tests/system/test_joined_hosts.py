@@ -29,7 +29,7 @@ from jetbridge.virt.connection import DomainInfo, HypervisorEvent, NetworkInfo
 from jetbridge.virt.storage import DiskExport, Remote
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host
-from tests.system.joined import JoinedCloud
+from tests.system.joined import JoinedCloud, with_hello
 from tests.system.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, every_kind, flavor, prepare
 from tests.system.volumes import Volume
 
@@ -101,13 +101,6 @@ def restart_h2(cloud):
     restart(lambda agent: None)
     cloud.wait_connected("h2")
     delete_all(cloud)
-
-
-def with_hello(**changes):
-    def change(agent):
-        agent._hello = agent._hello.model_copy(update={key: value(agent._hello) for key, value in changes.items()})
-
-    return change
 
 
 def test_an_older_agent_serves_everything_but_the_call_that_it_lacks(cloud, restart_h2):

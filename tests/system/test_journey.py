@@ -15,45 +15,9 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
 from tests.servers.collector import Collector
-from tests.system.cloud import Cloud, fleet, gpu, host
+from tests.system.cloud import fleet, gpu, host
 from tests.system.conftest import Launch, on_both_deployments, on_every_database
-
-Spans = list[dict[str, Any]]
-
-
-def requests_of(cloud: Cloud, server: str) -> list[dict[str, Any]]:
-    response = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{server}/journey")
-    assert response.status_code == 200, response.text
-    found: list[dict[str, Any]] = response.json()["requests"]
-    return found
-
-
-def wait_for_spans(cloud: Cloud, server: str, *awaited: str) -> Spans:
-    """Wait until the latest request has all ``awaited`` spans, and return its spans.
-
-    Each process stores its spans within a second or two.
-    """
-
-    def arrived() -> Spans | None:
-        requests = requests_of(cloud, server)
-        spans: Spans = requests[-1]["spans"] if requests else []
-        known = {span["span_id"] for span in spans}
-        whole = all(span["parent_id"] in known or span["parent_id"] is None for span in spans)
-        return spans if whole and {span["what"] for span in spans} >= set(awaited) else None
-
-    what = f"{', '.join(awaited)} in the journey of {server}"
-    found: Spans = cloud.until(arrived, what, lambda: requests_of(cloud, server))
-    return found
-
-
-def name_of(span: Mapping[str, Any]) -> str:
-    return str(span["essentials"].get("step", span["what"]))
-
-
-def parents(spans: Spans) -> dict[str, str | None]:
-    """Return each span's parent, both by name."""
-    names = {span["span_id"]: name_of(span) for span in spans}
-    return {name_of(span): names.get(span["parent_id"]) for span in spans}
+from tests.system.journeys import name_of, parents, requests_of, wait_for_spans
 
 
 def span_summary(span: Mapping[str, Any]) -> tuple[str, str, str, str]:

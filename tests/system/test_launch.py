@@ -12,7 +12,7 @@ import pytest
 from jetbridge.cli.member import start_stop
 from jetbridge.model import workflow
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
-from tests.system.laptops import Site
+from tests.system.laptops import Site, properties
 from tests.system.moves import V100
 from tests.system.queues import gpus
 from tests.system.reservations import reservation_settings
@@ -52,10 +52,6 @@ def keygen(path, kind="ed25519"):
 
 def files_in(folder):
     return {each.name: each.read_bytes() for each in folder.iterdir()}
-
-
-def properties(site, name):
-    return site.cloud.show(site.view(name)["id"])["metadata"]
 
 
 def set_rules(site, **rules):

@@ -4,7 +4,7 @@ import pytest
 
 from jetbridge.model.recipes import LICENCE_KEY, RECIPES_KEY
 from tests.system.cloud import T4, fleet, gpu, host
-from tests.system.laptops import Site
+from tests.system.laptops import Site, properties
 from tests.system.teams import with_users
 
 pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
@@ -24,10 +24,6 @@ def start(launch, tmp_path, capsys, monkeypatch):
         return site
 
     return start
-
-
-def properties(site, name):
-    return site.cloud.show(site.view(name)["id"])["metadata"]
 
 
 def test_a_host_with_only_accelerators_gets_flavors_and_each_vendor_its_own_question(start):

@@ -1,9 +1,6 @@
 """A new key or password is offered on the config drive, and counts once the guest has confirmed it."""
 
-import base64
-import json
 import re
-from uuid import uuid4
 
 import bcrypt
 import pytest
@@ -12,7 +9,8 @@ from jetbridge.api.compute.keypairs import generate
 from jetbridge.cli.main import run
 from jetbridge.image.store import TINY_ID
 from tests.system.cloud import running
-from tests.system.moves import Guest, delete_all, flavor, post
+from tests.system.logins import drive_files, new_key
+from tests.system.moves import Guest, delete_all, flavor
 from tests.system.volumes import GPU, hosts
 
 FINISHED = "Cloud-init v. 22.4.2 finished at Mon, 28 Dec 2026"
@@ -30,16 +28,6 @@ def cloud(shared_cloud):
     yield shared_cloud
     delete_all(shared_cloud)
     assert shared_cloud.sql("SELECT uuid FROM instances WHERE login_offer IS NOT NULL") == []
-
-
-def new_key(cloud):
-    key = {"name": uuid4().hex, "public_key": generate()[1]}
-    post(cloud, "/compute/v2.1/os-keypairs", {"keypair": key})
-    return key
-
-
-def drive_files(path):
-    return {name: base64.b64decode(content) for name, content in json.loads(path.read_text())["files"].items()}
 
 
 def boot(cloud, specs=GPU, **more):

@@ -10,14 +10,14 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.cli.shared.failures import USAGE
 from jetbridge.virt.folders import NOTE_FILE
-from tests.schema import migrated
 from tests.system import volumes
 from tests.system.cloud import fleet, gpu, host
 from tests.system.drives import grow, sizes
 from tests.system.joined import JoinedCloud
+from tests.system.lost_controller import lose_controller, recover
+from tests.system.lost_data import audit, image_url, unused_disks, upload
 from tests.system.moves import Guest, check_agreement, flavor, post
-from tests.system.test_lost_disks import audit, image_url, unused_disks, upload
-from tests.system.test_used_devices import Cleaner
+from tests.system.used_devices import Cleaner
 from tests.system.volumes import GPU, Volume
 
 pytestmark = pytest.mark.all_in_one
@@ -36,22 +36,6 @@ def joined(folder, **config):
 @pytest.fixture
 def cloud(tmp_path):
     yield from joined(tmp_path)
-
-
-def lose_controller(cloud, *, restored=False):
-    """Delete everything but the hosts' own files, and join them again."""
-    cloud.stop()
-    for path in (each for each in cloud.state.iterdir() if each.name != "sim"):
-        shutil.rmtree(path) if path.is_dir() else path.unlink()
-    (cloud.state / "jetbridge.sqlite3").write_bytes(migrated())
-    if restored:
-        assert run(["db", "upgrade", "--restored", "--state-dir", str(cloud.state)]) == 0
-    cloud.credentials.clear()
-    cloud.start()
-
-
-def recover(cloud, *arguments):
-    return run(["disks", "recover", *arguments, "--url", cloud.url])
 
 
 def described(guest):

@@ -12,16 +12,23 @@ from jetbridge.cli.shared.failures import NOT_FOUND, USAGE
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
 from tests.system import volumes
-from tests.system.cloud import DEPLOYMENT, JOINED, fleet, gpu, host
+from tests.system.cloud import fleet, gpu, host
+from tests.system.lost_data import (
+    OCTET_STREAM,
+    PATCH,
+    audit,
+    back_up,
+    image_url,
+    recover,
+    unused_disks,
+    upload,
+)
 from tests.system.moves import Guest, check_agreement, every_kind, flavor, force_down, post, prepare
 from tests.system.teams import VISION, Teams, with_users
-from tests.system.test_restore import copy_databases
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 DEVICES = {"pci_passthrough:alias": "GPU:1", "resources:VGPU": "1"}
-OCTET_STREAM = {"Content-Type": "application/octet-stream"}
-PATCH = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
 
 
 @pytest.fixture
@@ -31,47 +38,10 @@ def cloud(launch):
     return created
 
 
-def back_up(cloud):
-    """Return the function that restores the backup."""
-    (folder := cloud.folder / "backup").mkdir()
-    copy_databases(cloud, cloud.state, folder)
-    return lambda: copy_databases(cloud, folder, cloud.state)
-
-
-def image_url(cloud, image):
-    return f"{cloud.url}/image/v2/images/{image}"
-
-
-def upload(cloud, **fields):
-    body = {"name": "mine", "disk_format": "raw", "container_format": "bare", **fields}
-    image = post(cloud, "/image/v2/images", body)["id"]
-    assert (
-        cloud.client.put(f"{image_url(cloud, image)}/file", content=b"x" * 512, headers=OCTET_STREAM).status_code == 204
-    )
-    return image
-
-
 def boot_from(cloud, image, **more):
     guest = Guest(cloud, cloud.boot(flavor(cloud, DEVICES), "train", imageRef=image, **more))
     assert guest.wait_stable() == "ACTIVE"
     guest.write("newest")
-    return guest
-
-
-def unused_disks(cloud):
-    return cloud.client.get(f"{cloud.url}/jetbridge/v1/disks").json()["disks"]
-
-
-def audit(cloud):
-    return cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").text
-
-
-def recover(cloud, disk, **body):
-    path = f"/jetbridge/v1/disks/{disk['id']}/recover"
-    risks = post(cloud, path, {**body, "dry_run": True})["risks"]
-    assert DEPLOYMENT == JOINED or not risks
-    guest = Guest(cloud, post(cloud, path, {**body, "accept": risks})["server"])
-    guest.wait_stable()
     return guest
 
 

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.system.accelerators import Accelerators, accelerator_host
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.conftest import deployed
-from tests.system.test_accelerators import Accelerators, accelerator_host
-from tests.system.test_vgpu import available_mdevs, card, vgpu_config
+from tests.system.vgpus import available_mdevs, card, vgpu_config
 
 HOSTS = fleet(
     *(host(f"cpu{number}", [], vcpus=256, memory_mb=1048576) for number in range(4)),

@@ -25,12 +25,9 @@ from tests.system.moves import (
     post,
     prepare,
 )
+from tests.system.queues import gpus
 
 pytestmark = pytest.mark.all_in_one
-
-
-def gpus(count):
-    return {"pci_passthrough:alias": f"GPU:{count}"}
 
 
 @pytest.fixture(scope="module")

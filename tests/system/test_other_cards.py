@@ -7,7 +7,17 @@ import pytest
 from jetbridge.cli.main import run
 from tests.system.bad_cards import ERROR, RELEASES, card, enable, failing, health, spare_cards, starts
 from tests.system.cloud import running
-from tests.system.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, flavor, force_down, prepare
+from tests.system.moves import (
+    EVERYTHING,
+    KINDS,
+    Guest,
+    check_agreement,
+    delete_all,
+    flavor,
+    force_down,
+    prepare,
+    remove,
+)
 
 MODELS = ["pci", *(pytest.param(kind, marks=pytest.mark.slow) for kind in ("vgpu", "accelerator"))]
 PCI = KINDS["pci"]
@@ -36,11 +46,6 @@ def cloud(shared):
 
 def failed_boot(cloud, specs):
     return cloud.wait(cloud.boot(flavor(cloud, specs), host="h1"), "ERROR")["fault"]["message"]
-
-
-def remove(guest):
-    guest.cloud.delete(guest.id)
-    guest.cloud.wait_gone(guest.id)
 
 
 def check_avoids(guest, name, bad):

@@ -7,10 +7,10 @@ import json
 import pytest
 
 from jetbridge.cli.main import run
+from tests.system.accelerators import Accelerators, accelerator_host
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.conftest import Launch
-from tests.system.test_accelerators import Accelerators, accelerator_host
-from tests.system.test_vgpu import available_mdevs, card, vgpu_config
+from tests.system.vgpus import available_mdevs, card, vgpu_config
 
 pytestmark = pytest.mark.slow
 

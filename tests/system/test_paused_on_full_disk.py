@@ -8,9 +8,9 @@ from jetbridge.config.fleet import load_fleet
 from jetbridge.model.server import FULL_DISK
 from jetbridge.virt.simulated import open_fleet_host
 from tests.system.cloud import fleet, host, running
+from tests.system.drives import RESUME_FAILS
 
 pytestmark = pytest.mark.all_in_one
-RESUME_FAILS = {"fail": {"resume_domain": {"error": "cannot acquire state change lock"}}}
 
 
 @pytest.fixture(scope="module")

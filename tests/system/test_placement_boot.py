@@ -13,11 +13,10 @@ import pytest
 from jetbridge.model.events import HopKind
 from tests.system.allocations import allocation, client_of, consumers, providers
 from tests.system.clients import openstack_client
-from tests.system.cloud import T4, Cloud, fleet, gpu, host, running
+from tests.system.cloud import T4, Cloud, gpu, host, in_placement, running
 from tests.system.placement import Providers
 
 GPU_CLASS = "CUSTOM_PCI_10DE_1EB8"
-IN_PLACEMENT = {"pci": {"report_in_placement": True}, "filter_scheduler": {"pci_in_placement": True}}
 NIC = {"vendor_id": "15b3", "product_id": "101e"}
 
 
@@ -25,11 +24,6 @@ def card(bus: int, **more: Any) -> dict[str, Any]:
     """Return a card with two VFs."""
     pf = {"vfs": 2, "max_vfs": 8, "vf_product_id": "101e"}
     return {"address": f"0000:{bus:02x}:00.0", "vendor_id": "15b3", "product_id": "101d", "pf": pf, **more}
-
-
-def in_placement(*hosts: dict[str, Any], **pci: Any) -> dict[str, Any]:
-    config = {**IN_PLACEMENT, "pci": {**IN_PLACEMENT["pci"], **pci}}
-    return fleet(*hosts, **config)
 
 
 def placement_requests(cloud: Cloud, server_id: str) -> list[str]:

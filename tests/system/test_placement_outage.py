@@ -17,9 +17,8 @@ from jetbridge.model.events import HopEvent, HopKind
 from tests.conftest import DatabaseServers
 from tests.servers.external_placement import DATABASE_VARIABLE, ExternalPlacement
 from tests.system.allocations import consumers
-from tests.system.cloud import Cloud, gpu, host, new_cloud
+from tests.system.cloud import Cloud, gpu, host, in_placement, new_cloud
 from tests.system.invariants import check_at_rest
-from tests.system.test_placement_boot import in_placement
 
 pytestmark = pytest.mark.slow
 

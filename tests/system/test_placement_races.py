@@ -17,10 +17,9 @@ from tests.conftest import DatabaseServers
 from tests.servers.databases import SERVERS
 from tests.servers.external_placement import ExternalPlacement
 from tests.system.allocations import allocation, check_allocations
-from tests.system.cloud import Cloud, gpu, host
+from tests.system.cloud import Cloud, gpu, host, in_placement
 from tests.system.conftest import ALL_IN_ONE, SEPARATE, Launch
-from tests.system.test_boot_races import boot_at_once
-from tests.system.test_placement_boot import in_placement
+from tests.system.races import boot_at_once
 
 pytestmark = pytest.mark.slow
 

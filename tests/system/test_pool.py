@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-import threading
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
 
 import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.model.mobility import STAY_KEY
-from jetbridge.steps.observer import Moment
 from tests.system.cloud import new_cloud
+from tests.system.gates import Gates
 from tests.system.moves import (
     EVERYTHING,
     KINDS,
@@ -24,6 +22,7 @@ from tests.system.moves import (
     force_down,
     prepare,
 )
+from tests.system.recipes import view
 from tests.system.volumes import Volume
 
 pytestmark = pytest.mark.all_in_one
@@ -31,36 +30,6 @@ pytestmark = pytest.mark.all_in_one
 RELEASES = {"jetbridge:release_on_stop": "true"}
 WAITS = {"jetbridge:wait": "1h"}
 WHOLE_HOST = {"pci_passthrough:alias": "GPU:4"}
-
-
-class Gates:
-    """Holds operations at the start of a step. Its instance is the service's observer."""
-
-    def __init__(self):
-        self._closed = {}
-        self.after = {}
-        """Functions that run once, after the work of a step."""
-
-    def __call__(self, step, moment):
-        if moment is Moment.CHANGED and step in self.after:
-            self.after.pop(step)()
-        if moment is Moment.RECORDED and (gate := self._closed.get(step)):
-            reached, opened = gate
-            reached.set()
-            opened.wait(60)
-
-    @contextmanager
-    def holding(self, step, begin):
-        """Call ``begin``, and run the block while its operation is held in the step."""
-        reached, opened = self._closed[step] = threading.Event(), threading.Event()
-        try:
-            begin()
-            assert reached.wait(30), f"no operation reached the step {step}"
-            del self._closed[step]
-            yield
-        finally:
-            self._closed.pop(step, None)
-            opened.set()
 
 
 def pool(**options):
@@ -105,10 +74,6 @@ def crowded_out(cloud, specs=KINDS["pci"], port=None):
     guest = released(cloud, specs, port)
     Guest.boot(cloud, WHOLE_HOST)
     return guest
-
-
-def view(guest):
-    return guest.cloud.client.get(f"{guest.cloud.url}/jetbridge/v1/servers/{guest.id}").json()["server"]
 
 
 def step_of(guest):

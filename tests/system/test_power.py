@@ -4,8 +4,8 @@ import pytest
 
 from jetbridge.compute.operations import power
 from tests.system.cloud import running
+from tests.system.lost_data import upload
 from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, prepare
-from tests.system.test_lost_disks import upload
 
 pytestmark = pytest.mark.all_in_one
 

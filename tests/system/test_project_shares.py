@@ -12,7 +12,7 @@ from jetbridge.errors import ProjectShareUsed
 from tests.system.cloud import fleet, host, running
 from tests.system.moves import flavor
 from tests.system.teams import Teams, with_users
-from tests.unit.test_archive import ROOT, export_bytes
+from tests.unit.archives import ROOT, export_bytes
 
 pytestmark = pytest.mark.all_in_one
 IMPORTS = "/jetbridge/v1/imports"

@@ -2,69 +2,31 @@
 
 import pytest
 
-from tests.system.cloud import T4, T4_ALIAS, VF_CARD, VF_SPEC, fleet, gpu, host, running
+from tests.system.cloud import VF_CARD, VF_SPEC, fleet, host, running
 from tests.system.moves import Guest, new_port, post, prepare
+from tests.system.promises import (
+    WITH_DRIVE,
+    one_host,  # noqa: F401
+    pair,  # noqa: F401
+    promise_findings,
+    release,
+    team,  # noqa: F401
+    two_hosts,  # noqa: F401
+)
 from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, gpus, limit, one_gpu_per_model
 from tests.system.reservations import ReservationClient, in_hours, parse_time, reservation_settings
 from tests.system.teams import host_of
-from tests.system.test_used_devices import DRIVE, NVME
+
+# ruff: noqa: F811 - the fixtures are imported
 
 pytestmark = pytest.mark.all_in_one
 
 PINNED = {"hw:cpu_policy": "dedicated"}
-WITH_DRIVE = {"pci_passthrough:alias": "GPU:1,NVME:1"}
-NUMA = {"cells": 2, "cpus_per_cell": 4, "memory_mb_per_cell": 8192}
-
-
-def client_of(tmp_path_factory, content):
-    folder = tmp_path_factory.mktemp("promises")
-    with running(folder, content, reservation_settings(folder)) as cloud:
-        yield ReservationClient(cloud)
-
-
-def cleared(client):
-    yield client
-    for server in client.listed():
-        client.remove(server)
-    client.clear()
-
-
-@pytest.fixture(scope="module")
-def one_host(tmp_path_factory):
-    """One GPU, one drive, 1,000 GiB of disk and two NUMA nodes of four CPUs."""
-    machine = {"name": "h1", "devices": [gpu(1), DRIVE], "numa": NUMA, "disk_gb": 1000}
-    pci = {"device_spec": [T4, NVME], "alias": [T4_ALIAS, {"name": "NVME", **NVME}]}
-    yield from client_of(tmp_path_factory, fleet(machine, pci=pci))
-
-
-@pytest.fixture(scope="module")
-def two_hosts(tmp_path_factory):
-    yield from client_of(tmp_path_factory, fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])))
-
-
-@pytest.fixture
-def team(one_host):
-    yield from cleared(one_host)
-
-
-@pytest.fixture
-def pair(two_hosts):
-    yield from cleared(two_hosts)
-
-
-def release(team, server):
-    team.act(server, "os-stop")
-    team.wait_released(server)
-    return server
 
 
 def was_preempted(team, server):
     found = team.ok("GET", f"/servers/{server}/os-instance-actions")["instanceActions"]
     return any(each["user_id"] == "preemption" for each in found)
-
-
-def promise_findings(team):
-    return [each for each in team.ok("GET", "/jetbridge/v1/audit")["findings"] if each["ledger"] == "promises"]
 
 
 @pytest.mark.parametrize("blocker", ["disk", "drive"])

@@ -9,8 +9,8 @@ from jetbridge.cli.main import run
 from jetbridge.db.clock import utcnow
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.queues import QUEUE, RELEASE, WAIT, Queue, gpus, limit
+from tests.system.quotas import T4_CLASS
 from tests.system.teams import host_of, with_users
-from tests.system.test_quotas import T4_CLASS
 from tests.system.volumes import new
 
 PROMISED = "promised to requests in the queue"

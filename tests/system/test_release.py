@@ -24,10 +24,10 @@ from tests.system.moves import (
     post,
     prepare,
 )
+from tests.system.released_servers import RELEASE_ON_STOP, boot_and_release, domain, footprint, hypervisor, refusal
 
 pytestmark = pytest.mark.all_in_one
 
-RELEASE_ON_STOP = {"jetbridge:release_on_stop": "true"}
 STAY = {"jetbridge:stay_on_host": "true"}
 RELEASE, WITHOUT_GPUS = "jetbridge:release", "jetbridge:startWithoutGpus"
 
@@ -43,10 +43,6 @@ def shared(tmp_path_factory):
 def cloud(shared):
     yield shared
     delete_all(shared)
-
-
-def footprint(guest):
-    return guest.cloud.show(guest.id).get("jetbridge:footprint", "full")
 
 
 def allocated(guest):
@@ -86,26 +82,6 @@ def test_the_release_action_releases_a_stopped_server_of_any_flavor(cloud):
     assert (footprint(guest), len(cloud.owned_addresses(guest.id))) == ("full", 1)
     assert (guest.do(RELEASE), footprint(guest), cloud.owned_addresses(guest.id)) == ("SHUTOFF", "disks_only", [])
     assert (guest.do("os-start"), len(guest.devices)) == ("ACTIVE", 1)
-
-
-def boot_and_release(cloud, specs=KINDS["pci"], port=None, **size):
-    guest = Guest.boot(cloud, specs | RELEASE_ON_STOP, port, **size)
-    guest.do("os-stop")
-    return guest
-
-
-def refusal(guest, action, argument=None):
-    response = guest.cloud.client.post(f"/servers/{guest.id}/action", json={action: argument})
-    assert response.status_code == 409, response.text
-    return response.json()["conflictingRequest"]["message"]
-
-
-def hypervisor(cloud):
-    return cloud.hypervisor("h1")
-
-
-def domain(guest):
-    return guest.cloud.show(guest.id)["OS-EXT-SRV-ATTR:instance_name"]
 
 
 @pytest.mark.parametrize(

@@ -7,26 +7,17 @@ import pytest
 from jetbridge.config.fleet import load_fleet
 from jetbridge.virt.simulated.connection import open_fleet_host
 from jetbridge.virt.xml import parse_xml
-from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host
+from tests.system.cloud import T4, fleet, gpu, host
+from tests.system.guest_state import TPM, tpm_file
 from tests.system.moves import Guest, check_agreement, post
-from tests.system.test_guest_state import TPM, tpm_file
-from tests.system.test_release import RELEASE_ON_STOP, boot_and_release, footprint, refusal
-from tests.system.test_used_devices import DRIVE, NVME, Cleaner, request_cleaning, wait_clean, wait_failed
+from tests.system.released_servers import RELEASE_ON_STOP, boot_and_release, footprint, refusal
+from tests.system.used_devices import DRIVE, NVME, Cleaner, request_cleaning, wait_clean, wait_failed, with_drives
 
 pytestmark = pytest.mark.all_in_one
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
 PINNED = {"hw:cpu_policy": "dedicated", "hw:mem_page_size": "2048", **GPU}
 NUMA = {"cells": 2, "cpus_per_cell": 2, "memory_mb_per_cell": 4096, "hugepages": {2048: 256}}
-
-
-def with_drives(*devices, in_placement=False, **more):
-    pci = {
-        "device_spec": [T4, NVME],
-        "alias": [T4_ALIAS, {"name": "NVME", **NVME}],
-        "report_in_placement": in_placement,
-    }
-    return fleet(host("h1", devices, **more), pci=pci, filter_scheduler={"pci_in_placement": in_placement})
 
 
 def two_cells(*devices):

@@ -12,8 +12,8 @@ from jetbridge.db.clock import utcnow
 from jetbridge.steps.evictions import evict_overdue
 from tests.system.clients import openstack_client
 from tests.system.cloud import fleet, gpu, host, running
+from tests.system.quotas import T4_CLASS
 from tests.system.teams import Teams, with_users
-from tests.system.test_quotas import T4_CLASS
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
 GPU_RELEASED_ON_STOP = GPU | {"jetbridge:release_on_stop": "true"}

@@ -22,8 +22,8 @@ from jetbridge.virt.simulated.disks import read_data, write_data
 from jetbridge.virt.xml import parse_xml
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host, running
+from tests.system.logins import drive_files, new_key
 from tests.system.moves import Guest, check_agreement, delete_all, flavor, force_down, post
-from tests.system.test_logins import drive_files, new_key
 from tests.system.volumes import GPU, Volume, hosts
 
 RELEASES = GPU | {"jetbridge:release_on_stop": "true"}

@@ -2,9 +2,9 @@
 
 import pytest
 
+from tests.system.promises import WITH_DRIVE, one_host, promise_findings, team  # noqa: F401
 from tests.system.queues import gpus, limit
 from tests.system.reservations import in_hours
-from tests.system.test_promises import WITH_DRIVE, one_host, promise_findings, team  # noqa: F401
 
 pytestmark = pytest.mark.all_in_one
 

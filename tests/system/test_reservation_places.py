@@ -7,10 +7,10 @@ import pytest
 
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest, force_down
+from tests.system.promises import pair, promise_findings, release, two_hosts  # noqa: F401
 from tests.system.queues import PREEMPTIBLE, RELEASE, WAIT, gpus, limit
 from tests.system.reservations import PATH, ReservationClient, in_hours, parse_time, reservation_settings
 from tests.system.teams import host_of
-from tests.system.test_promises import pair, promise_findings, release, two_hosts  # noqa: F401
 
 pytestmark = pytest.mark.all_in_one
 

@@ -6,12 +6,12 @@ from datetime import timedelta
 import pytest
 
 from jetbridge.db.clock import utcnow
+from tests.system.accelerators import ALIASES, SRIOV_HOST
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest, post
 from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, gpus, limit, one_gpu_per_model
 from tests.system.reservations import PATH, ReservationClient, in_hours, parse_time, reservation_settings
 from tests.system.teams import host_of, with_users
-from tests.system.test_accelerators import ALIASES, SRIOV_HOST
 
 pytestmark = pytest.mark.all_in_one
 

@@ -4,7 +4,7 @@ import pytest
 
 from tests.system.cloud import T4, VF_CARD, VF_SPEC, fleet, gpu, host, running
 from tests.system.moves import KINDS, SMART_NIC, V100, Guest, delete_all, post, prepare
-from tests.system.test_used_devices import Cleaner, wait_clean
+from tests.system.used_devices import Cleaner, wait_clean
 
 pytestmark = pytest.mark.all_in_one
 

@@ -1,13 +1,12 @@
 """Guests that a restored database does not know keep their devices of every kind."""
 
-import shutil
-
 import pytest
 
 from jetbridge.virt.simulated.disks import read_data
+from tests.system.accelerators import GRID, Accelerators, mdev_card
 from tests.system.cloud import T4, fleet, gpu, host
+from tests.system.lost_data import copy_databases
 from tests.system.moves import Guest, every_kind, prepare
-from tests.system.test_accelerators import GRID, Accelerators, mdev_card
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
@@ -80,13 +79,3 @@ def test_a_guest_that_is_newer_than_the_database_keeps_running(launch, tmp_path,
     other = cloud.boot(cloud.flavor("rest", {"pci_passthrough:alias": "GPU:3"}), imageRef=image, host=name)
     cloud.wait(other, "ACTIVE")
     assert devices.isdisjoint(cloud.owned_addresses(other))
-
-
-def copy_databases(cloud, source, target):
-    """Restart the service, and copy its databases while it is stopped."""
-    cloud.stop()
-    for path in target.glob("*.sqlite3*"):
-        path.unlink()
-    for path in source.glob("*.sqlite3*"):
-        shutil.copy(path, target)
-    cloud.start()

@@ -4,7 +4,7 @@ import pytest
 
 from jetbridge.virt.simulated.disks import read_data
 from tests.system.cloud import fleet, gpu, host
-from tests.system.moves import Guest, check_agreement, force_down
+from tests.system.moves import Guest, check_agreement, force_down, remove
 from tests.system.queues import RELEASE, WAIT
 from tests.system.restores import adopt_fixture, forgotten, hosts, migrate, refusal  # noqa: F401
 from tests.system.volumes import GPU, Volume, check_attachments
@@ -13,11 +13,6 @@ pytestmark = pytest.mark.all_in_one
 slow = pytest.mark.slow
 CHANGED, UNREPORTED = "Run `jetbridge adopt` first", "host h1 has not reported"
 ONLY_H2 = fleet(host("h2", [gpu(1)], disk_gb=100))
-
-
-def remove(guest):
-    guest.cloud.delete(guest.id)
-    guest.cloud.wait_gone(guest.id)
 
 
 def test_a_changed_server_waits_for_its_adoption_and_the_others_do_not(launch, adopt):

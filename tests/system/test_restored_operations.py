@@ -1,20 +1,19 @@
 """A backup can hold any operation at any step. Its restore changes nothing on the hosts, and loses no disk."""
 
 import json
-import shutil
 from itertools import count
 
 import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.service.backup import write_backup
-from jetbridge.service.restore import restore_backup
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.guest import hostdevs_of, mdevs_of
 from jetbridge.virt.simulated.disks import read_data
-from tests.system import test_upgrade
+from tests.system import releases
 from tests.system.cloud import Cloud, fleet, gpu, host
-from tests.system.invariants import ACTIVE_DOMAIN_STATES, check_always
+from tests.system.invariants import ACTIVE_DOMAIN_STATES
+from tests.system.lost_data import PATCH, recover, unused_disks
 from tests.system.markers import Markers
 from tests.system.moves import (
     EVERYTHING,
@@ -27,10 +26,11 @@ from tests.system.moves import (
     force_down,
     post,
     prepare,
+    remove,
 )
 from tests.system.queues import RELEASE, WAIT
+from tests.system.restored_operations import restore, wait_idle
 from tests.system.restores import refusal
-from tests.system.test_lost_disks import PATCH, recover, unused_disks
 from tests.system.volumes import GPU, Volume, boot, new, volume_files
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
@@ -56,28 +56,6 @@ class Backups:
 
     def at(self, *steps):
         return [each for each in self.taken if each.name.partition("-")[2].removesuffix(".tar.gz") in steps]
-
-
-def restore(cloud, archive):
-    """Restore, and let the conductor and the hosts do everything that they do by themselves."""
-    cloud.stop()
-    restore_backup(archive, cloud.state, lambda _: None)
-    for replaced in cloud.state.glob("restore-*"):
-        shutil.rmtree(replaced)
-    cloud.start()
-    wait_idle(cloud)
-    for (name,) in cloud.sql("SELECT host FROM compute_nodes WHERE deleted = 0"):
-        cloud.update_resources(name)
-    check_always(cloud)
-
-
-def wait_idle(cloud):
-    def busy():
-        return cloud.sql(
-            "SELECT kind, step FROM builds WHERE state IN ('running', 'queued') OR step = 'wait' AND state = 'waiting'"
-        )
-
-    cloud.until(lambda: not busy(), "no operation is left", busy)
 
 
 def on_the_hosts(cloud):
@@ -276,11 +254,6 @@ def queued(launch):
     return cloud, holders, waiter
 
 
-def remove(guest):
-    guest.cloud.delete(guest.id)
-    guest.cloud.wait_gone(guest.id)
-
-
 @pytest.mark.parametrize("source", ["backup", "dump"])
 def test_a_create_that_waited_at_the_backup_has_one_guest_with_its_data(queued, source, capsys):
     cloud, (on_h1, on_h2), waiter = queued
@@ -381,7 +354,7 @@ def test_confirming_a_restored_resize_keeps_the_old_disk(launch):
 @pytest.mark.direct_hosts("the release's state folder has direct hosts")
 def test_a_forced_backup_of_the_second_release_does_not_resume_its_operations(tmp_path, request):
     cloud, archive = Cloud(tmp_path), tmp_path / "forced.tar.gz"
-    test_upgrade.restore(cloud, test_upgrade.SECOND)
+    releases.restore(cloud, releases.SECOND)
     building = "vm_state = 'building', task_state = 'spawning', launched_at = NULL"
     for statement in (
         f"UPDATE instances SET {building} WHERE display_name = 'running'",
@@ -397,7 +370,7 @@ def test_a_forced_backup_of_the_second_release_does_not_resume_its_operations(tm
     request.addfinalizer(cloud.stop)
     restore(cloud, archive)
     assert on_the_hosts(cloud) == before
-    guests = test_upgrade.guests_by_name(cloud)
+    guests = releases.guests_by_name(cloud)
     statuses = {name: guest.wait_stable() for name, guest in guests.items()}
     assert statuses == {"running": "ERROR", "shelved": "ERROR", "resized": "ACTIVE"}
     assert {disk["server"] for disk in unused_disks(cloud)} == {guests["running"].id, guests["resized"].id}

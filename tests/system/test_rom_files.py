@@ -14,10 +14,9 @@ from jetbridge.virt.apparmor import GUEST_RULES, LOCAL_GUEST_RULES
 from jetbridge.virt.guest.document import roms_of
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.libvirt.files import LocalHostFiles
-from tests.system.cloud import T4, T4_ALIAS, VF_CARD, VF_SPEC, fleet, gpu, host, running
+from tests.system.cloud import T4, T4_ALIAS, VF_CARD, VF_SPEC, fleet, gpu, host, hypervisor, running
+from tests.system.guest_state import audit_text, last_action_details
 from tests.system.moves import KINDS, V100, Guest, check_agreement, delete_all, flavor, prepare
-from tests.system.test_boot_reconcile import hypervisor
-from tests.system.test_guest_state import audit_text, last_action_details
 
 pytestmark = pytest.mark.all_in_one
 ROM = "/usr/share/vgabios/a <card> & co.rom"

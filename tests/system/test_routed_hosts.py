@@ -13,9 +13,8 @@ from jetbridge.model.fleet import FailSpec
 from jetbridge.model.host_network import FilterRule, tap_name
 from jetbridge.model.routed import HOST_NETWORK
 from tests.system.cloud import fleet, host
-from tests.system.joined import JoinedCloud
+from tests.system.joined import JoinedCloud, with_hello
 from tests.system.teams import Teams, with_users
-from tests.system.test_joined_hosts import with_hello
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 

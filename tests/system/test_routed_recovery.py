@@ -7,15 +7,15 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.security_group import effect
-from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from jetbridge.virt.folders import NOTE_FILE
 from tests.system import routed
 from tests.system.joined import JoinedCloud
+from tests.system.lost_controller import lose_controller, recover
 from tests.system.moves import Guest
 from tests.system.queues import WAIT, gpus
+from tests.system.restores import back_up
 from tests.system.routed import API, OWN_API, Members, enforced
-from tests.system.test_lost_controller import lose_controller, recover
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
@@ -36,10 +36,6 @@ def boot(team, *groups, **more):
 def access(cloud, server):
     port, rules = enforced(cloud, server), routed.state(cloud).rules
     return port.address, {group: set(map(effect, rules.get(group, ()))) for group in port.groups}
-
-
-def back_up(cloud):
-    write_backup(cloud.folder / "backup", cloud.state, {}, None, lambda _: None, 90)
 
 
 def restore(cloud, *, lost=False):

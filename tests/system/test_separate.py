@@ -17,10 +17,10 @@ from jetbridge.config.settings import Settings
 from jetbridge.rpc.broker import SEND_SECONDS
 from tests.conftest import DatabaseServers
 from tests.servers.rabbitmq import RabbitNode
+from tests.system.accelerators import Accelerators, accelerator_host
 from tests.system.cloud import T4, fleet, gpu, host
+from tests.system.races import boot_at_once, check_journals, delete_all
 from tests.system.separate import SeparateCloud
-from tests.system.test_accelerators import Accelerators, accelerator_host
-from tests.system.test_boot_races import boot_at_once, check_journals, delete_all
 
 QUICK = Settings(service_down_time=15, report_interval=1, update_resources_interval=2)
 """Settings that detect a dead service quickly."""

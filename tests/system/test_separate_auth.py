@@ -11,10 +11,10 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from tests.servers.rabbitmq import RabbitNode
+from tests.system.accelerators import Accelerators, accelerator_host
 from tests.system.cloud import fleet, gpu
 from tests.system.invariants import check_at_rest
 from tests.system.separate import SeparateCloud
-from tests.system.test_accelerators import Accelerators, accelerator_host
 from tests.unit.api.app import PasswordFile
 
 QUICK = Settings(report_interval=1, update_resources_interval=2)

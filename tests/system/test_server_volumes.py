@@ -13,8 +13,8 @@ from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.simulated.disks import read_data
 from tests.system.cloud import fleet, host
 from tests.system.conftest import deployed, on_every_database
+from tests.system.journeys import parents, wait_for_spans
 from tests.system.moves import Guest, check_agreement, delete_all
-from tests.system.test_journey import parents, wait_for_spans
 from tests.system.volumes import GPU, Volume, boot, check_attachments, create, held_volumes, hosts, new, volume_files
 
 UNKNOWN = "11111111-2222-4333-8444-555555555555"

@@ -9,7 +9,7 @@ import pytest
 from tests.servers.ports import free_port
 from tests.system.cloud import fleet, gpu, host
 from tests.system.separate import SeparateCloud
-from tests.system.test_administration import log_in
+from tests.system.teams import log_in
 from tests.unit.api.app import PasswordFile
 
 pytestmark = pytest.mark.slow

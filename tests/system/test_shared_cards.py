@@ -13,8 +13,8 @@ from typing import Any
 import pytest
 
 from jetbridge.config.settings import Settings
+from tests.system.accelerators import ALIASES, SRIOV_HOST, Accelerators
 from tests.system.cloud import Cloud, fleet, host, running
-from tests.system.test_accelerators import ALIASES, SRIOV_HOST, Accelerators
 
 pytestmark = pytest.mark.slow
 

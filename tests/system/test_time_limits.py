@@ -10,8 +10,8 @@ from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
 from jetbridge.steps.evictions import evict_overdue
 from tests.system.cloud import fleet, host, running
+from tests.system.quotas import T4_CLASS, T4S, refusal
 from tests.system.teams import Teams, host_of, with_users
-from tests.system.test_quotas import T4_CLASS, T4S, refusal
 
 SHELVED = "SHELVED_OFFLOADED"
 ONE_GPU, TWO_GPUS = ({"pci_passthrough:alias": f"GPU:{count}"} for count in (1, 2))

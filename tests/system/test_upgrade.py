@@ -18,8 +18,8 @@ from tests.system.cloud import Cloud
 from tests.system.conftest import on_every_database
 from tests.system.invariants import check_at_rest
 from tests.system.joined import JoinedCloud
-from tests.system.moves import Guest, check_agreement, delete_all
-from tests.system.releases import FIRST, SECOND, THIRD, restore
+from tests.system.moves import check_agreement, delete_all
+from tests.system.releases import FIRST, SECOND, THIRD, guests_by_name, restore
 from tests.system.volumes import Volume
 
 HOSTS = ("pci", "mdev", "vendor", "cyborg", "alias")
@@ -64,10 +64,6 @@ def test_servers_of_the_first_release_reboot_and_delete(tmp_path, database, requ
     check_at_rest(cloud)
     check_allocations(cloud, ())
     assert (set(cloud.statuses()), definitions(cloud)) == ({"available"}, {})
-
-
-def guests_by_name(cloud):
-    return {each["name"]: Guest(cloud, each["id"]) for each in cloud.client.get("/servers").json()["servers"]}
 
 
 @on_every_database

@@ -11,8 +11,8 @@ from jetbridge.cli.main import run
 from jetbridge.cli.member.usage import write_csv
 from jetbridge.db.clock import utcnow
 from tests.system.cloud import running
+from tests.system.quotas import FLAVORS, FLEET, T4_CLASS
 from tests.system.teams import PROJECTS, Teams, with_users
-from tests.system.test_quotas import FLAVORS, FLEET, T4_CLASS
 
 DEVICES = {"GPU": (T4_CLASS, 1), "pair": (T4_CLASS, 2), "VGPU": ("VGPU", 1), "PGPU": ("PGPU", 1)}
 HOUR = timedelta(hours=1)

@@ -9,37 +9,19 @@ from jetbridge.db import accelerators, compute_nodes
 from jetbridge.model.events import HopKind
 from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
+from tests.system.accelerators import ALIASES, CARD, SLICE, SRIOV_CARD, SRIOV_HOST, Accelerators, accelerator_host
 from tests.system.cloud import T4, T4_ALIAS, VF_CARD, fleet, gpu, host
+from tests.system.gates import Gates
 from tests.system.moves import Guest
 from tests.system.queues import PREEMPTIBLE
 from tests.system.restores import end_holds
-from tests.system.test_accelerators import ALIASES, CARD, SLICE, SRIOV_CARD, SRIOV_HOST, Accelerators, accelerator_host
-from tests.system.test_pool import Gates
+from tests.system.used_devices import DRIVE, NVME, Cleaner, request_cleaning, unhealthy_devices, wait_clean, wait_failed
 
 pytestmark = pytest.mark.all_in_one
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
 PROFILE = {"accel:device_profile": "one"}
 ADDRESS = "0000:01:00.0"
-NVME = {"vendor_id": "144d", "product_id": "a80a"}
-DRIVE = {"address": "0000:09:00.0", **NVME, "class": "0x010802", "driver": "vfio-pci"}
-
-
-class Cleaner:
-    """A real command that logs its argument, and fails until it is repaired."""
-
-    def __init__(self, folder):
-        self.folder, self.command = folder, str(folder / "wipe")
-        (folder / "wipe").write_text(f'#!/bin/sh\necho "$1" >> {folder}/wiped\ntest -e {folder}/works\n')
-        (folder / "wipe").chmod(0o755)
-        (folder / "wiped").touch()
-
-    def repair(self):
-        (self.folder / "works").touch()
-
-    @property
-    def calls(self):
-        return (self.folder / "wiped").read_text().split()
 
 
 @pytest.fixture
@@ -57,32 +39,6 @@ def delete(cloud, server):
     assert server["status"] == "ACTIVE", server["fault"]
     cloud.delete(server["id"])
     cloud.wait_gone(server["id"])
-
-
-def unhealthy_devices(cloud):
-    return {
-        each["address"]: each for each in cloud.client.get(f"{cloud.url}/jetbridge/v1/device-health").json()["devices"]
-    }
-
-
-def wait_failed(cloud, address):
-    cloud.until(
-        lambda: "exit code 1" in str(unhealthy_devices(cloud).get(address)),
-        "the cleaner fails",
-        lambda: unhealthy_devices(cloud),
-    )
-
-
-def request_cleaning(cloud, address, name="h1", **body):
-    return cloud.client.post(f"{cloud.url}/jetbridge/v1/hosts/{name}/devices/{address}/clean", json=body)
-
-
-def wait_clean(cloud, name="h1", left=()):
-    def used():
-        return [address for (address,) in cloud.sql("SELECT address FROM used_devices")]
-
-    cloud.until(lambda: used() == list(left), "the devices are clean", used)
-    cloud.update_resources(name)
 
 
 def create_profile(cloud, resource="PGPU"):

@@ -12,27 +12,12 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.placement.client import PlacementClient
 from jetbridge.virt.guest import hostdevs_of, mdevs_of
-from jetbridge.virt.simulated import SimulatedConnection
-from tests.system.cloud import Cloud, host, running
+from tests.system.cloud import Cloud, host, hypervisor, running
 from tests.system.conftest import Launch
+from tests.system.vgpus import available_mdevs, card, vgpu_config
 
-A40 = {"vendor_id": "10de", "product_id": "2235", "driver": "nvidia"}
 ONE_VGPU, TWO_VGPUS, FOUR_VGPUS = {"resources:VGPU": "1"}, {"resources:VGPU": "2"}, {"resources:VGPU": "4"}
 FOREIGN = "c0ffee00-0000-4000-8000-000000000001"
-
-
-def card(bus: int, **more: Any) -> dict[str, Any]:
-    return {"address": f"0000:{bus:02x}:00.0", **A40, **more}
-
-
-def available_mdevs(**available: int) -> dict[str, Any]:
-    return {name.replace("_", "-"): {"available": str(number)} for name, number in available.items()}
-
-
-def vgpu_config(*enabled: str, **sections: dict[str, Any]) -> dict[str, Any]:
-    return {"devices": {"enabled_mdev_types": list(enabled)}} | {
-        f"mdev_{name.replace('_', '-')}": options for name, options in sections.items()
-    }
 
 
 HOSTS = [
@@ -154,13 +139,6 @@ def vgpus_of(cloud: Cloud, server_id: str) -> list[tuple[str, str, str]]:
 def live_xml(cloud: Cloud, server: dict[str, Any]) -> str:
     name = server["OS-EXT-SRV-ATTR:instance_name"]
     return str(cloud.domains(server["OS-EXT-SRV-ATTR:host"])[name]["live_xml"])
-
-
-def hypervisor(cloud: Cloud, name: str) -> SimulatedConnection:
-    assert cloud.service is not None
-    connection = cloud.hypervisor(name)
-    assert isinstance(connection, SimulatedConnection)
-    return connection
 
 
 def active_mdevs(cloud: Cloud, name: str) -> set[str]:

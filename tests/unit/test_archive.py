@@ -2,30 +2,15 @@
 
 import io
 import json
-import random
 import subprocess
 import tarfile
 
 import pytest
 
 from jetbridge.formats import archive
-from jetbridge.formats.archive import BadExport, ExportedFlavor, ExportedVolume, Manifest, Member, Reader
+from jetbridge.formats.archive import BadExport, ExportedVolume, Reader
+from tests.unit.archives import ROOT, export_bytes
 
-FLAVOR = ExportedFlavor(name="small", vcpus=1, memory_mb=512, root_gb=1)
-
-
-def export_bytes(*files, **fields):
-    """``files`` are pairs of a member's fields and its content."""
-    members = tuple(Member(size=len(content), **described) for described, content in files)
-    manifest = Manifest(
-        **{"created_at": "2026-01-01T00:00:00Z", "name": "vm", "flavor": FLAVOR, **fields}, files=members
-    )
-    data = b"".join(archive.write(manifest, {each["name"]: io.BytesIO(content) for each, content in files}))
-    assert len(data) == archive.size_of(manifest)
-    return data
-
-
-ROOT = ({"name": "root.raw", "role": "root"}, random.Random(1).randbytes(700))
 NVRAM = ({"name": "nvram.fd", "role": "nvram"}, b"variables")
 SMALL_EXPORT = export_bytes(ROOT, NVRAM, description="Größe ✓")
 

@@ -18,7 +18,7 @@ from jetbridge.formats.invitation import Invitation
 from jetbridge.hostlink.credentials import JoinToken
 from jetbridge.model.time_limit import parse_duration
 from jetbridge.model.times import read_time
-from tests.unit.cli.test_client import fixed_response_server
+from tests.unit.cli.fixed_server import fixed_response_server
 
 
 @pytest.mark.parametrize(

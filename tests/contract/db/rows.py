@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import uuid
+from collections.abc import Callable
 from datetime import datetime
 from typing import Any
 
+from jetbridge.db import flavors, pci_devices
 from jetbridge.db.compute_nodes import ComputeNode
+from jetbridge.db.engine import Database
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.pci.device import DeviceType, PciDevice
@@ -68,3 +71,17 @@ def device(compute_node_id: int, address: str = "0000:3b:00.0", **changes: Any) 
         "numa_node": 0,
     }
     return PciDevice(**(values | changes))
+
+
+def flavor_names(database: Database) -> list[str]:
+    with database.read() as conn:
+        return [each.name for each in flavors.find(conn)]
+
+
+def read_with(database: Database, fn: Callable[..., Any], *arguments: Any) -> Any:
+    with database.read() as conn:
+        return fn(conn, *arguments)
+
+
+def save_devices(database: Database, *devices: PciDevice) -> list[PciDevice]:
+    return database.write(lambda conn: pci_devices.save(conn, devices))

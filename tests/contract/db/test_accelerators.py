@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import uuid
 from collections.abc import Mapping
 
 import pytest
@@ -22,11 +21,7 @@ from jetbridge.model.accelerator import (
     DeviceProfile,
     ServerArq,
 )
-from tests.contract.db.rows import node
-
-
-def new_id() -> str:
-    return str(uuid.uuid4())
+from tests.contract.db.rows import new_id, node
 
 
 def handle(function: int, **values: object) -> AttachHandle:

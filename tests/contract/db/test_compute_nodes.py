@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from typing import Any
@@ -15,7 +14,7 @@ from jetbridge.db.engine import Database
 from jetbridge.db.networks import HostNetwork
 from jetbridge.errors import HostNotFound
 from jetbridge.numa.topology import CpuPolicy, GuestCell, GuestTopology, HostCell, HostTopology, PagePool
-from tests.contract.db.rows import NOW, flavor, node, server
+from tests.contract.db.rows import NOW, flavor, node, read_with, server
 from tests.placed import place
 
 HOST_TOPOLOGY = HostTopology(
@@ -43,11 +42,6 @@ PINNED_GUEST = GuestTopology(
 
 def upsert_host(database: Database, value: compute_nodes.ComputeNode) -> compute_nodes.ComputeNode:
     return database.write(lambda conn: compute_nodes.upsert(conn, value, now=NOW))
-
-
-def read_with(database: Database, fn: Callable[..., Any], *arguments: Any) -> Any:
-    with database.read() as conn:
-        return fn(conn, *arguments)
 
 
 def test_a_host_is_read_as_it_was_stored(database: Database) -> None:

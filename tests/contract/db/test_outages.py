@@ -15,7 +15,7 @@ import pytest
 from jetbridge.db import compute_nodes, flavors
 from jetbridge.db.engine import Database
 from jetbridge.errors import DatabaseAway
-from tests.contract.db.rows import flavor, node
+from tests.contract.db.rows import flavor, flavor_names, node
 from tests.servers.cutting import CuttingProxy
 from tests.servers.databases import SERVERS, DatabaseServer
 
@@ -37,11 +37,6 @@ def outage(request: pytest.FixtureRequest, server: DatabaseServer, database: Dat
 def database_name(database: Database) -> str:
     assert database.url.database is not None
     return database.url.database
-
-
-def flavor_names(database: Database) -> list[str]:
-    with database.read() as conn:
-        return [each.name for each in flavors.find(conn)]
 
 
 def test_a_connection_lost_between_transactions_is_reopened(database: Database, outage: Callable[[], object]) -> None:

@@ -12,16 +12,12 @@ import pytest
 from jetbridge.db import compute_nodes, kinds, pci_devices, pools, servers, tables
 from jetbridge.db.engine import Database
 from jetbridge.pci.device import Condition, DeviceType, PciDevice, Status
-from tests.contract.db.rows import NOW, device, new_id, node, server
+from tests.contract.db.rows import NOW, device, new_id, node, save_devices, server
 
 
 @pytest.fixture
 def host(database: Database) -> int:
     return database.write(lambda conn: compute_nodes.upsert(conn, node())).id
-
-
-def save_devices(database: Database, *devices: PciDevice) -> list[PciDevice]:
-    return database.write(lambda conn: pci_devices.save(conn, devices))
 
 
 def of_host(database: Database, host: int) -> list[PciDevice]:

@@ -11,18 +11,14 @@ from hypothesis import strategies as st
 
 from jetbridge.db import compute_nodes, pci_devices, pools
 from jetbridge.db.engine import Database
-from jetbridge.pci.device import Condition, DeviceType, PciDevice, Status
+from jetbridge.pci.device import Condition, DeviceType, Status
 from jetbridge.pci.pool import Pool, pools_of
-from tests.contract.db.rows import device, node
+from tests.contract.db.rows import device, node, save_devices
 
 
 @pytest.fixture
 def host(database: Database) -> int:
     return database.write(lambda conn: compute_nodes.upsert(conn, node())).id
-
-
-def save_devices(database: Database, *devices: PciDevice) -> list[PciDevice]:
-    return database.write(lambda conn: pci_devices.save(conn, devices))
 
 
 def test_pools_are_made_by_one_statement_for_all_hosts(database: Database, host: int) -> None:

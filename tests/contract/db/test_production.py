@@ -11,8 +11,7 @@ from sqlalchemy.exc import DBAPIError
 from jetbridge.db import compute_nodes, connection_pool, flavors, sql
 from jetbridge.db.engine import Database
 from jetbridge.errors import DatabaseAway, DatabaseUnusable, InvalidQuery
-from tests.contract.db.rows import flavor, node
-from tests.contract.db.test_outages import flavor_names
+from tests.contract.db.rows import flavor, flavor_names, node
 from tests.servers.databases import SERVERS, MariaDb, PgBouncer
 
 on_servers = pytest.mark.parametrize("kind", list(SERVERS), indirect=True)

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from datetime import timedelta
-from typing import Any
 
 import pytest
 
 from jetbridge.db import services
 from jetbridge.db.engine import Database
 from jetbridge.errors import NotFound
-from tests.contract.db.rows import NOW, new_id
+from tests.contract.db.rows import NOW, new_id, read_with
 
 HOSTS = ["gpu001", "gpu002", "gpu003"]
 
@@ -19,11 +17,6 @@ HOSTS = ["gpu001", "gpu002", "gpu003"]
 def register(database: Database, *hosts: str, owner: str = "process-1", later: int = 0) -> None:
     at = NOW + timedelta(seconds=later)
     database.write(lambda conn: services.register(conn, hosts, "nova-compute", "compute", owner, new_id, now=at))
-
-
-def read_with(database: Database, fn: Callable[..., Any], *arguments: Any) -> Any:
-    with database.read() as conn:
-        return fn(conn, *arguments)
 
 
 def test_heartbeats_of_a_whole_process_are_one_statement(database: Database) -> None:

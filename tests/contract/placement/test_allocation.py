@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -21,6 +20,7 @@ from jetbridge.reasons import Reason
 from jetbridge.scheduler.allocation import MAX_HOST_QUERIES, Allocator
 from jetbridge.scheduler.placement_reasons import MAX_CARDS_SHOWN
 from tests.contract.placement.conftest import RunningPlacement
+from tests.contract.placement.providers import create_provider
 from tests.unit.scheduler.build import CONTEXT, FLAVOR, new_id, pool, request, spec, state
 
 GPU = "CUSTOM_PCI_10DE_1EB8"
@@ -54,16 +54,6 @@ def make_host(client: PlacementClient, name: str = "h", devices: int = 2, **fact
 
 def host_state(root: ProviderRecord, pools: tuple[Pool, ...]) -> HostState:
     return replace(state(root.name, pools=pools), uuid=root.uuid)
-
-
-def create_provider(
-    client: PlacementClient, name: str, totals: Mapping[str, int], root: ProviderRecord | None = None
-) -> ProviderRecord:
-    record = client.create_provider(new_id(), name, root.uuid if root else None)
-    wanted = {resource: {"total": total, "max_unit": total} for resource, total in totals.items()}
-    generation = client.set_inventories(record.uuid, record.generation, wanted)
-    client.set_traits(record.uuid, generation, frozenset({"OWNER_NOVA"}))
-    return record
 
 
 def add_traits(client: PlacementClient, provider: ProviderRecord, *names: str) -> None:

@@ -30,7 +30,7 @@ from jetbridge.placement.transport import RETRY_SECONDS, Transport
 from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.scheduler.snapshot import SnapshotCache
 from tests.contract.placement.conftest import RunningPlacement
-from tests.contract.placement.test_allocation import create_provider
+from tests.contract.placement.providers import create_provider
 from tests.records import running_operation
 from tests.unit.scheduler.build import CONTEXT, Cloud, request, spec
 

@@ -6,8 +6,8 @@ import yaml
 from jetbridge.config.fleet import load_fleet
 from tests.system import moves
 from tests.system.cloud import T4, gpu
+from tests.system.hardware.cards import CONFIG, VGPU, card
 from tests.system.hardware.conftest import content, in_both_modes
-from tests.system.hardware.test_vgpu_cards import CONFIG, VGPU, card
 
 OPEN_ON_HOST = {"driver": "nvidia", "open_by": "nvidia-persiste"}
 

@@ -1,35 +1,13 @@
 """HGX hosts: Fabric Manager's partitions, and passthrough of all GPUs with their NVSwitches."""
 
-import json
-import shlex
-import sys
-
 import pytest
 
 from tests.servers import fmpm
 from tests.system.cloud import gpu
+from tests.system.hardware.cards import MODULES, Board
 from tests.system.hardware.conftest import in_both_modes
 
 pytestmark = [pytest.mark.slow, in_both_modes]
-MODULES = dict(enumerate((f"{bus}:00.0" for bus in ("52", "1b", "61", "43", "d1", "9d", "df", "c3")), start=1))
-"""Module ids are not in PCI order."""
-
-
-class Board:
-    def __init__(self, path):
-        self.path = path
-        path.write_text('{"active": []}')
-        command = shlex.join([sys.executable, "-IS", fmpm.__file__, str(path)])
-        modules = [f"{module}=0000:{address}" for module, address in MODULES.items()]
-        self.config = {"pci": {"fabric_manager_command": command, "nvlink_module_ids": modules}}
-
-    def set(self, **state):
-        self.path.write_text(json.dumps(json.loads(self.path.read_text()) | state))
-
-    @property
-    def active(self):
-        active = json.loads(self.path.read_text())["active"]
-        return [sorted(MODULES[module] for module in fmpm.PARTITIONS[key]) for key in active]
 
 
 @pytest.fixture

@@ -4,7 +4,7 @@ import pytest
 
 from tests.system.cloud import gpu
 from tests.system.hardware.conftest import in_both_modes
-from tests.unit.virt.test_guest_topology import parent_controllers
+from tests.unit.virt.topologies import parent_controllers
 
 pytestmark = in_both_modes
 TWO_NODES = {"cells": 2, "cpus_per_cell": 520, "memory_mb_per_cell": 500000}

@@ -3,19 +3,9 @@
 import pytest
 
 from tests.system import allocations
-from tests.system.cloud import gpu
+from tests.system.hardware.cards import CONFIG, TYPES, VGPU, card
 
-VGPU = {"resources:VGPU": "1"}
-CONFIG = {"pci": {"device_spec": []}, "devices": {"enabled_mdev_types": ["nvidia-566"]}}
-TYPES = {
-    "mdev": {"mdev_types": {"nvidia-566": {"available": 1, "max_instance": 2}}},
-    "vendor": {"vgpu_types": {566: {"name": "A40-24Q", "max_instance": 2}}},
-}
 pytestmark = [pytest.mark.slow, pytest.mark.parametrize("kind", TYPES)]
-
-
-def card(kind, vfs=4, bus=0x3B):
-    return [gpu(bus, driver="nvidia", pf={"vfs": vfs}, vpd={"card_serial_number": "AAA"}, **TYPES[kind])]
 
 
 def test_servers_keep_their_places_when_vfs_appear_late(rig, kind):

@@ -13,8 +13,8 @@ from jetbridge.db import accelerators, arqs, compute_nodes, servers
 from jetbridge.db.connection import Connection
 from jetbridge.model.accelerator import Arq, ArqState
 from jetbridge.model.provider import Inventory, ObservedProvider
+from tests.unit.compute.accelerator_hosts import GPUS, bench_options, stored_accelerators
 from tests.unit.compute.conftest import T4, Bench, MakeBench
-from tests.unit.compute.test_accelerators import GPUS, bench_options, stored_accelerators
 
 NAME = "h1_accelerator_0000:01:00.0"
 

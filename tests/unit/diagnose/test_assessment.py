@@ -17,7 +17,7 @@ from jetbridge.virt.helper import Helper
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.scan import scan
 from jetbridge.virt.usage import read_usage
-from tests.unit.diagnose.test_doctor import ADDRESS, GPU, probe_of
+from tests.unit.diagnose.probes import ADDRESS, GPU, probe_of
 from tests.unit.virt.fleets import open_simulated_host
 
 DRIVE, NIC, AUDIO, BEHIND_VMD = "0000:02:00.0", "0000:03:00.0", "0000:01:00.1", "10002:01:00.0"

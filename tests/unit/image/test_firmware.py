@@ -2,9 +2,6 @@
 
 import io
 import random
-import struct
-import subprocess
-import uuid
 
 import pycdlib
 import pytest
@@ -12,21 +9,9 @@ import pytest
 from jetbridge.formats.qcow2 import read_disk
 from jetbridge.image.firmware import firmware_of
 from jetbridge.image.formats import detect
+from tests.unit.image.partitions import BIOS_BOOT, ESP, as_qcow2, gpt_disk
 
-ESP, BIOS_BOOT = "c12a7328-f81f-11d2-ba4b-00a0c93ec93b", "21686148-6449-6e6f-744e-656564454649"
 LINUX = "0fc63daf-8483-4772-8e79-3d69d8477de4"
-
-
-def gpt_disk(*types, boot_code=b""):
-    protective = struct.pack("<B3sB3sII", 0, b"\0\2\0", 0xEE, b"\xff" * 3, 1, 2047)
-    mbr = (boot_code.ljust(446, b"\0") + protective).ljust(510, b"\0") + b"\x55\xaa"
-    header = (b"EFI PART".ljust(72, b"\0") + struct.pack("<QII", 2, 128, 128)).ljust(512, b"\0")
-    return (mbr + header + b"".join(uuid.UUID(each).bytes_le.ljust(128, b"\0") for each in types)).ljust(1 << 20, b"\0")
-
-
-def as_qcow2(raw, *options):
-    subprocess.run(["qemu-img", "convert", "-f", "raw", "-O", "qcow2", *options, raw, f"{raw}.qcow2"], check=True)
-    return raw.with_name(f"{raw.name}.qcow2")
 
 
 @pytest.mark.parametrize(

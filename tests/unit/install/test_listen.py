@@ -22,6 +22,7 @@ from jetbridge.service.addresses import ordered_addresses
 from jetbridge.tls import certificates
 from tests.schema import migrated
 from tests.servers.certificates import Certificates
+from tests.unit.install.used_machine import contents
 
 
 @pytest.fixture
@@ -40,10 +41,6 @@ def init(root, capsys):
         return output.out + output.err
 
     return command
-
-
-def contents(root):
-    return {path: path.read_bytes() for path in root.rglob("*") if path.is_file()}
 
 
 def cloud(root):

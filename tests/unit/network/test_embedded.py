@@ -12,11 +12,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from jetbridge.db import compute_nodes, networks
-from jetbridge.db.compute_nodes import ComputeNode
-from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.db.networks import HostNetwork
 from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, PortInUse
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.network import Binding, Network, NewPort, Port
@@ -24,30 +20,7 @@ from jetbridge.network.embedded import EmbeddedPorts, mac_address, network_id
 from jetbridge.network.nics import NicRequest, Requested, choose
 from jetbridge.network.ports import visible_networks
 from jetbridge.pci.port import VnicType
-
-
-def store_host_networks(database: Database, host: str, *found: tuple[str, str]) -> None:
-    """Store the networks of ``host`` as its agent would, each as (name, kind)."""
-
-    def write(conn: Connection) -> None:
-        node = ComputeNode(
-            uuid=str(uuid.uuid5(uuid.NAMESPACE_DNS, host)),
-            host=host,
-            hypervisor_hostname=host,
-            hypervisor_type="QEMU",
-            hypervisor_version=9000000,
-            vcpus=1,
-            memory_mb=1,
-            local_gb=1,
-            cpu_allocation_ratio=1,
-            ram_allocation_ratio=1,
-            disk_allocation_ratio=1,
-        )
-        stored = compute_nodes.upsert(conn, node)
-        networks.replace(conn, stored.id, [HostNetwork(name, kind) for name, kind in found])
-
-    database.write(write)
-
+from tests.unit.network.hosts import store_host_networks
 
 ADMIN = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "req-1")
 MEMBER = RequestContext("u2", "p2", frozenset({"member"}), "req-2")

@@ -7,7 +7,7 @@ from pathlib import Path
 from jetbridge.api.network import routes as network
 from jetbridge.network.embedded import network_id
 from tests.unit.api.app import open_api
-from tests.unit.network.test_embedded import store_host_networks
+from tests.unit.network.hosts import store_host_networks
 
 
 def test_networks_are_found_by_the_filters_that_clients_use(tmp_path: Path) -> None:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from jetbridge.queueing.decisions import Cause, Preemption
 from jetbridge.queueing.idle import idle_victims
 from jetbridge.queueing.policy import forecast, plan
-from tests.unit.queueing.test_policy import TURNOVER, TWO_GPUS, at, holder, host, request, reservation, shape, state
+from tests.unit.queueing.build import TURNOVER, TWO_GPUS, at, holder, host, request, reservation, shape, state
 
 BOTH = [holder("x", "g0"), holder("y", "g1")]
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import itertools
+import random
 import uuid
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -10,6 +11,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
+from jetbridge.config.settings import Settings
 from jetbridge.db import compute_nodes, networks, pci_devices, request_specs, servers, services
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
@@ -19,10 +21,13 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import PowerState, Server, VmState
+from jetbridge.model.verdict import Selection
 from jetbridge.numa.topology import HostTopology
 from jetbridge.pci.device import DeviceType, PciDevice, Status
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest
+from jetbridge.scheduler.manager import SchedulerManager
+from jetbridge.scheduler.snapshot import SnapshotCache
 from tests.placed import place
 from tests.schema import new_database
 
@@ -218,3 +223,18 @@ class Cloud:
 
     def advance_clock(self, seconds: float) -> None:
         self.now += timedelta(seconds=seconds)
+
+
+def manager(cloud: Cloud, **options: Any) -> SchedulerManager:
+    settings = Settings(**options)
+    snapshot = SnapshotCache(
+        cloud.database, service_down_time=settings.service_down_time, with_pools=True, now=lambda: cloud.now
+    )
+    return SchedulerManager(cloud.database, settings, snapshot=snapshot, installed={}, rng=random.Random(1))
+
+
+def select_hosts(scheduler: SchedulerManager, *server_uuids: str, exclude: tuple[str, ...] = ()) -> list[Selection]:
+    handler = scheduler.handlers()["select_destinations"]
+    answer = handler(CONTEXT, {"server_uuids": list(server_uuids), "exclude_hosts": list(exclude)})
+    assert answer is not None
+    return [Selection.from_message(message) for (message,) in answer["selections"]]

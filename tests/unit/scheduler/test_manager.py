@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 import logging
-import random
 from dataclasses import replace
 from datetime import timedelta
 from threading import Timer
-from typing import Any
 
 import pytest
 
@@ -22,24 +20,8 @@ from jetbridge.pci.device import Condition, DeviceType
 from jetbridge.pci.used import MARK, RESERVED
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.manager import SchedulerManager
-from jetbridge.scheduler.snapshot import SnapshotCache
 from tests.records import set_states
-from tests.unit.scheduler.build import CONTEXT, Cloud, request, spec
-
-
-def manager(cloud: Cloud, **options: Any) -> SchedulerManager:
-    settings = Settings(**options)
-    snapshot = SnapshotCache(
-        cloud.database, service_down_time=settings.service_down_time, with_pools=True, now=lambda: cloud.now
-    )
-    return SchedulerManager(cloud.database, settings, snapshot=snapshot, installed={}, rng=random.Random(1))
-
-
-def select_hosts(scheduler: SchedulerManager, *server_uuids: str, exclude: tuple[str, ...] = ()) -> list[Selection]:
-    handler = scheduler.handlers()["select_destinations"]
-    answer = handler(CONTEXT, {"server_uuids": list(server_uuids), "exclude_hosts": list(exclude)})
-    assert answer is not None
-    return [Selection.from_message(message) for (message,) in answer["selections"]]
+from tests.unit.scheduler.build import CONTEXT, Cloud, manager, request, select_hosts, spec
 
 
 def test_each_server_gets_a_host(cloud: Cloud) -> None:

@@ -16,8 +16,7 @@ from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.manager import SchedulerManager
 from jetbridge.scheduler.pending import CLAIM_TIMEOUT_SECONDS, PendingServers
 from tests.records import set_states
-from tests.unit.scheduler.build import Cloud, gpus, request, spec, state
-from tests.unit.scheduler.test_manager import manager, select_hosts
+from tests.unit.scheduler.build import Cloud, gpus, manager, request, select_hosts, spec, state
 
 
 def first_host(scheduler: SchedulerManager, uuid: str) -> str:

@@ -217,3 +217,6 @@ def golden_cases() -> Mapping[str, Translation]:
         "gpu-and-vendor-vgpu": translate(vfs=(PciHostdev(source=read_address("0000:65:00.4")),), **one_gpu),
         "kept-off-dedicated-cpus": translate(options=GuestOptions(shared_cpus=frozenset({0, 1, 2, 3, 8, 9}))),
     }
+
+
+DESKTOP = (Path(__file__).parents[2] / "data/foreign-desktop.xml").read_text()

@@ -1,16 +1,13 @@
 """An import keeps or names each element of a libvirt definition, and refuses only a guest that could not boot."""
 
-from pathlib import Path
-
 import pytest
 from lxml import etree
 
 from jetbridge.errors import Invalid
 from jetbridge.virt.libvirt.foreign_definition import account_for, text_of
 from jetbridge.virt.xml import parse_xml
-from tests.unit.virt.guests import translate
+from tests.unit.virt.guests import DESKTOP, translate
 
-DESKTOP = (Path(__file__).parents[2] / "data/foreign-desktop.xml").read_text()
 SYSTEM = "<source file='/images/system.raw'/>"
 NAMED_PARTS = {
     *("uuid", "mac", "address", "hostdev", "metadata", "cputune", "vmport", "feature", "on_crash", "serial"),

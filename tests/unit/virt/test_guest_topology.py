@@ -6,45 +6,14 @@ import pytest
 
 from jetbridge.errors import ComputeResourcesUnavailable, NotSupported
 from jetbridge.virt.guest import GuestOptions, build_domain, parse_domain
-from jetbridge.virt.guest.address import read_address
 from jetbridge.virt.guest.pci_layout import DeviceFacts, with_pci_layout
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.sizing import with_address_space, with_vcpu_support
-from jetbridge.virt.guest.spec import CellMemory, Cpu, CpuCell, CpuTopology, GuestSpec, PciHostdev
+from jetbridge.virt.guest.spec import Cpu, CpuTopology
+from tests.unit.virt.topologies import MIXED, guest_with, parent_controllers
 
 HOST = GuestOptions(address_bits=46, max_vcpus=288)
 EIGHT_GPUS = {f"0000:{n + 1:02x}:00.0": DeviceFacts(n // 4, mmio64_mb=131072) for n in range(8)}
-MIXED = {
-    "0000:11:00.0": DeviceFacts(0, "switch", "0x03", card="gpu"),
-    "0000:11:00.1": DeviceFacts(0, "switch", "0x04", card="gpu"),
-    "0000:12:00.0": DeviceFacts(0, "switch", "0x02"),
-    "0000:91:00.0": DeviceFacts(1),
-    "0000:a1:00.0": DeviceFacts(None),
-}
-
-
-def guest_with(facts, nodes=(), **changes):
-    """Build a guest. ``nodes`` holds the host node of each guest node."""
-    guest = GuestSpec(
-        virt_type="kvm",
-        name="guest",
-        uuid="00000000-0000-4000-8000-000000000001",
-        memory_kib=262144,
-        vcpus=2,
-        acpi=True,
-        cpu=Cpu(cells=tuple(CpuCell(n, frozenset({n}), 131072) for n in range(len(nodes)))),
-        cell_memory=tuple(CellMemory(cell=n, host_nodes=frozenset({node})) for n, node in enumerate(nodes)),
-        hostdevs=tuple(PciHostdev(source=read_address(address)) for address in facts),
-    )
-    return replace(guest, **changes)
-
-
-def parent_controllers(guest, device):
-    """Return the controllers above a device, nearest first."""
-    if device.guest_address is None:
-        return []
-    (parent,) = (each for each in guest.controllers if (each.kind, each.index) == ("pci", device.guest_address.bus))
-    return [parent, *parent_controllers(guest, parent)]
 
 
 def test_the_tree_mirrors_cards_switches_and_nodes():

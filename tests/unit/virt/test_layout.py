@@ -8,7 +8,7 @@ from jetbridge.virt.guest.pci_layout import DeviceFacts, with_pci_layout
 from jetbridge.virt.guest.regenerate import keep_layout, keep_moved_layout, with_released_devices
 from jetbridge.virt.guest.spec import Disk
 from jetbridge.virt.guest.vacate import vacated
-from tests.unit.virt.test_guest_topology import guest_with, parent_controllers
+from tests.unit.virt.topologies import guest_with, parent_controllers
 
 VOLUME = Disk(path="/volumes/a.raw", target="sda", bus="scsi")
 MACHINES = {"pc-q35-7.2": 288, "pc-q35-2.4": 1, "pc-i440fx-7.2": 255}

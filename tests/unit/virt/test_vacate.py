@@ -4,7 +4,7 @@ from jetbridge.virt.guest import build_domain, hostdevs_of, parse_domain
 from jetbridge.virt.guest.pci_layout import DeviceFacts, with_pci_layout
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.vacate import vacated
-from tests.unit.virt.test_guest_topology import guest_with, parent_controllers
+from tests.unit.virt.topologies import guest_with, parent_controllers
 
 DRIVE = "0000:09:00.0"
 

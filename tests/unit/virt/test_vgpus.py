@@ -15,7 +15,7 @@ from jetbridge.virt.node_xml import mdev_xml
 from jetbridge.virt.simulated import SimulatedConnection, SimulatedHostFiles
 from jetbridge.virt.vgpus import VgpuFacts, current_type, host_vgpus, type_file, vendor_number
 from tests.unit.virt.fleets import LAB, open_simulated_host
-from tests.unit.virt.simulated.test_vgpus import SRIOV_MDEV_CARD, VF_FOLDER, VFIO_CARD, mdev
+from tests.unit.virt.simulated.cards import SRIOV_MDEV_CARD, VF_FOLDER, VFIO_CARD, mdev
 
 UUID = "4b20d080-1b54-4048-85b3-a6a62d165c01"
 

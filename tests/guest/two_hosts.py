@@ -1,0 +1,62 @@
+"""A cloud of two real libvirt hosts, between which guests can move."""
+
+from dataclasses import replace
+
+import httpx
+import pytest
+
+from jetbridge.config.settings import Settings
+from jetbridge.service.agents import local_agent
+from jetbridge.service.allinone import AllInOne
+from lab.private_host import private_host
+from tests.servers.ports import free_port
+from tests.servers.ssh import ssh_command
+from tests.system.cloud import Cloud
+from tests.system.moves import post
+
+
+@pytest.fixture
+def hosts(host):
+    with private_host() as second:
+        yield {"h1": host, "h2": second}
+
+
+@pytest.fixture
+def cloud(hosts, tmp_path):
+    port = free_port()
+    common = Settings(
+        virt_type="qemu", service_down_time=600, glance_endpoint_override=f"http://127.0.0.1:{port}/image"
+    )
+
+    def settings(name, other):
+        return replace(
+            common,
+            host=name,
+            connection_uri=hosts[name].uri,
+            migration_rsync_root=str(hosts[name].folder / "state/instances"),
+            migration_ssh_command=ssh_command(tmp_path / name, hosts[other].folder / "state/instances"),
+        )
+
+    cloud = Cloud(hosts["h1"].folder)
+    cloud.deadline = 300
+    cloud.service = AllInOne(settings("h1", "h2"), None, cloud.state, port=port)
+    cloud.url = cloud.service.start()
+    try:
+        (state := hosts["h2"].folder / "state").mkdir()
+        agents = cloud.service.agents
+        agents.start([local_agent(agents._resources, settings("h2", "h1"), state)])
+        headers = {"OpenStack-API-Version": "compute 2.96"}
+        cloud.client = httpx.Client(base_url=f"{cloud.url}/compute/v2.1", headers=headers, timeout=cloud.deadline)
+        cloud.wait_hosts_reported()
+        yield cloud
+    finally:
+        cloud.stop()
+
+
+def upload(cloud, disk_format, data, **properties):
+    image = post(cloud, "/image/v2/images", {"disk_format": disk_format, "container_format": "bare", **properties})[
+        "id"
+    ]
+    headers = {"Content-Type": "application/octet-stream"}
+    cloud.client.put(f"{cloud.url}/image/v2/images/{image}/file", content=data, headers=headers).raise_for_status()
+    return image
