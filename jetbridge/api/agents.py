@@ -12,7 +12,6 @@ from jetbridge.db import operations as operation_rows
 from jetbridge.errors import Conflict, JetbridgeError, UnknownDestination
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
-from jetbridge.model.workflow import Details
 from jetbridge.rpc.bus import Payload
 from jetbridge.rpc.wire import decode_error
 from jetbridge.steps import workflows
@@ -57,7 +56,7 @@ def run_and_wait(call: Call, operation: Operation, *, may_fail: bool = False) ->
     if operation.state in IN_PROGRESS:
         send_operations(call, [operation])
     operation = wait_for_end(call, operation)
-    details = Details(**operation.details)
+    details = operation.fields
     if details.error is not None and not may_fail:
         with call.services.database.read() as conn:
             message = redact_hosts(hidden_hosts(conn, call.context, [details.error]), details.error)

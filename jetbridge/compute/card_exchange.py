@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import Any
 
 from jetbridge.compute import domain, store
 from jetbridge.compute.devices.base import Card, Exchange, ExchangesCards, HostTransaction, drivers_with
@@ -15,7 +14,7 @@ from jetbridge.db import claims, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.claim import Claim
-from jetbridge.model.workflow import Allocation, surplus
+from jetbridge.model.workflow import Allocation, Update, storing, surplus
 from jetbridge.pci.start_failures import Cards
 from jetbridge.steps.observer import Moment
 from jetbridge.steps.runner import Job
@@ -56,9 +55,9 @@ def apply(
     claim: Claim,
     exchanges: Plan,
     in_transaction: Callable[[Connection], None],
-    **changes: Any,
+    update: Update,
 ) -> None:
-    """Carry out a plan for a guest that is off, and store ``changes`` of the details with it.
+    """Carry out a plan for a guest that is off, and store ``update`` of the details with it.
 
     Raises ``JetbridgeError`` if another server took a card first, or ``Promised`` if a reservation needs one. The claim
     then has its old cards.
@@ -68,10 +67,10 @@ def apply(
         key: _exchanged(each, exchanges) if key == consumer else each for key, each in job.details.allocations.items()
     }
     taken = {provider: amounts for each in exchanges for provider, amounts in each.taken.items()}
-    changes.update(allocations=allocations, allocation_before=None)
+    update |= storing(allocations=allocations, allocation_before=None)
 
     def write(tx: HostTransaction) -> None:
-        job.save(tx.conn, **changes)
+        job.save(tx.conn, update)
         changed = claim
         for exchange in exchanges:
             changed = exchange.reserve(tx, changed)
@@ -96,7 +95,7 @@ def apply(
         except JetbridgeError:
             undo_unfinished(host, job)
             raise
-    job.details = replace(job.details, **changes)
+    job.details = update.applied_to(job.details)
     job.runner.observe(PART, Moment.CHANGED)
 
 

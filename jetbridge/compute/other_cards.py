@@ -22,6 +22,7 @@ from jetbridge.errors import HypervisorError, HypervisorUnavailable, JetbridgeEr
 from jetbridge.jsonform import from_json, to_json
 from jetbridge.model.claim import Claim
 from jetbridge.model.timeouts import STILL_RUNNING
+from jetbridge.model.workflow import storing
 from jetbridge.pci.start_failures import MAX_ERROR_LENGTH, MAX_EXCHANGES, FailedStart, cards_to_avoid
 from jetbridge.steps.runner import Job
 
@@ -38,7 +39,7 @@ def start(host: AgentHost, job: Job, attempt: Attempt) -> Claim:
     claim = repeat(host, job, attempt)
     if failures := _failures_here(host, job):
         elsewhere = [each for each in job.details.failed_starts if each["host"] != host.name]
-        quarantine.blame(host, claim, failures, lambda conn: job.save(conn, failed_starts=elsewhere))
+        quarantine.blame(host, claim, failures, lambda conn: job.save(conn, storing(failed_starts=elsewhere)))
     return claim
 
 
@@ -118,7 +119,7 @@ def _exchange(host: AgentHost, job: Job, claim: Claim, exchanges: card_exchange.
         actions.finish_events(conn, uuid, request_id, only=EVENT, details=text)
 
     recorded = [*job.details.failed_starts[:-1], to_json(replace(failure, exchanged=True))]
-    card_exchange.apply(host, job, claim, exchanges, note, failed_starts=recorded)
+    card_exchange.apply(host, job, claim, exchanges, note, storing(failed_starts=recorded))
     logger.warning(
         "Server %s failed to start with %s of host %s, and tries another card: %s",
         uuid,

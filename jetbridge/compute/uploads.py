@@ -62,7 +62,7 @@ def _tidy(host: AgentHost, ending: int | None = None) -> None:
         # In this order, because the API ends its record only after it has queued the operations.
         needed = imported_images.recorded(conn, keys)
         unfinished = [each for each in operations.unfinished(conn) if each.id != ending]
-    needed |= {upload["key"] for each in unfinished if (upload := each.details.get("upload"))}
+    needed |= {upload["key"] for each in unfinished if (upload := each.fields.upload)}
     for key in keys:
         if key not in needed:
             host.connection.uploads.discard(key)

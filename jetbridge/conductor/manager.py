@@ -144,7 +144,7 @@ class Conductor:
             blocked = [each for server, each in loaded if workflows.fallback_step(conn, server, each, down_time)]
         for seen in blocked:
             operation = self.database.write(partial(workflows.skip_blocked_steps, seen=seen, down_time=down_time))
-            self._runner.send(RequestContext.from_message(operation.details["context"]), operation)
+            self._runner.send(operation.fields.caller, operation)
 
     def _delete_without_host(self, job: Job) -> None:
         """Delete a server that has no host, or whose host is down. Such a host removes the guest when it returns."""

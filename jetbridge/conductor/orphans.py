@@ -56,7 +56,7 @@ def delete_allocations(database: Database, placement: PlacementClient) -> int:
             uuid
             for each in operations.unfinished(conn)
             if WORKFLOWS[each.kind].owns_allocations
-            for uuid in (each.instance_uuid, each.details["uuid"], each.details["source"], each.details["target"])
+            for uuid in (each.instance_uuid, each.fields.uuid, each.fields.source, each.fields.target)
         }
         abandoned = [uuid for uuid in consumers.abandoned(conn) if uuid not in in_use]
     for number, consumer in enumerate(abandoned):

@@ -36,10 +36,10 @@ def disk_owners(conn: Connection, image_id: str) -> list[ImageUser]:
         _user(
             row,
             Use.SNAPSHOT if WORKFLOWS[each.kind].image is ImageRole.SNAPSHOT else Use.DISK,
-            each.details.get("source"),
+            each.fields.source,
         )
         for each in in_progress
-        if each.details.get("image_id") == image_id
+        if each.fields.image_id == image_id
         for row in conn.execute(_EXISTING_SERVERS.where(_i.uuid == each.instance_uuid))
     ]
     return users + [
@@ -70,7 +70,7 @@ def _base_image_users(conn: Connection, image_id: str) -> Iterator[ImageUser]:
             if use := _use_in_spec(decoded(row.spec), image_id):
                 yield _user(row, use)
     for each in operations.unfinished(conn):
-        if use := _use_in_spec(each.details.get("spec") or {"cds": each.details.get("cds")}, image_id):
+        if use := _use_in_spec(each.fields.spec or {"cds": each.fields.cds}, image_id):
             yield from (_user(row, use) for row in conn.execute(_EXISTING_SERVERS.where(_i.uuid == each.instance_uuid)))
 
 
@@ -78,7 +78,7 @@ def _rescued(conn: Connection, image_id: str) -> Iterator[ImageUser]:
     starting = [
         each.instance_uuid
         for each in operations.unfinished(conn)
-        if (rescue := each.details.get("rescue")) and image_id in images_of(rescue["image_id"], rescue["properties"])
+        if (rescue := each.fields.rescue) and image_id in images_of(rescue["image_id"], rescue["properties"])
     ]
     for row in conn.execute(_EXISTING_SERVERS.where(sa.or_(_i.rescue_image == image_id, _i.uuid.in_(starting)))):
         yield _user(row, Use.RESCUE)
@@ -86,9 +86,7 @@ def _rescued(conn: Connection, image_id: str) -> Iterator[ImageUser]:
 
 def _copiers(conn: Connection, image_id: str) -> Iterator[ImageUser]:
     """Yield the new servers that have yet to copy the image into a volume, or into an imported disk."""
-    imports = (
-        each for each in operations.unfinished(conn) if image_id in (each.details.get("imported") or {}).values()
-    )
+    imports = (each for each in operations.unfinished(conn) if image_id in (each.fields.imported or {}).values())
     uuids = [*needed.volume_source(conn, image_id), *(each.instance_uuid for each in imports)]
     query = _EXISTING_SERVERS.where(_i.uuid.in_(uuids), _i.vm_state == VmState.BUILDING.value)
     for row in conn.execute(query) if uuids else ():

@@ -18,7 +18,7 @@ from jetbridge.db.paging import EVERYTHING, Page, scan
 from jetbridge.db.tables import builds
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.operation import IN_PROGRESS, UNFINISHED, Operation
-from jetbridge.model.workflow import Subject, Workflow, kinds_with
+from jetbridge.model.workflow import Subject, Workflow, kinds_with, storing
 
 _t = builds.c
 
@@ -52,8 +52,8 @@ def new(instance_uuid: str, kind: str) -> Operation:
 def save(conn: Connection, operation: Operation) -> Operation:
     """Store an operation and refresh its heartbeat. Lock its server's row first."""
     details, now = operation.details, utcnow()
-    if operation.state not in UNFINISHED and details.get("changes"):  # a rebuild's user data and password
-        details = {**details, "changes": {}}
+    if operation.state not in UNFINISHED and operation.fields.changes:  # a rebuild's user data and password
+        details = operation.updated(storing(changes={})).details
     values = {name: getattr(operation, name) for name in _SAVED_FIELDS}
     values |= {"details": canonical(details), "tried_hosts": canonical(list(operation.tried_hosts)), "heartbeat": now}
     if operation.id:

@@ -20,7 +20,15 @@ from jetbridge.db.tables import builds, claims, instances, queue_entries, reserv
 from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.workflow import CLAIM, FOLLOW, SELECT_HOST, STEPS_BEFORE_DEVICES, WAIT, WORKFLOWS
+from jetbridge.model.workflow import (
+    CLAIM,
+    FOLLOW,
+    SELECT_HOST,
+    STEPS_BEFORE_DEVICES,
+    WAIT,
+    WORKFLOWS,
+    Details,
+)
 from jetbridge.model.workflow.common import FIND_HOST
 
 BEFORE_CLAIM = (
@@ -200,11 +208,13 @@ def requests_of(conn: Connection, server_uuids: Sequence[str]) -> list[QueuedReq
 def _listed(rows: Iterable[Row[Any]]) -> list[QueuedRequest]:
     found = []
     for row in rows:
-        spec, details = request_specs.from_json(decoded(row.request)["spec"]), decoded(row.details)
-        action = details["action"], details.get("preempted", False)
-        moves = row.step in STEPS_BEFORE_DEVICES and spec.home not in (None, details["target_host"])
+        spec = request_specs.from_json(decoded(row.request)["spec"])
+        details = Details(**decoded(row.details))
+        moves = row.step in STEPS_BEFORE_DEVICES and spec.home not in (None, details.target_host)
+        target = details.target_host if moves else None
+        cancellable = row.step in WORKFLOWS[row.kind].cancellable
+        action = details.action, details.preempted
         times = row.since, row.expires_at
-        target, cancellable = details["target_host"] if moves else None, row.step in WORKFLOWS[row.kind].cancellable
         found.append(QueuedRequest(spec, row.display_name, row.user_id, *action, *times, target, cancellable))
     return found
 

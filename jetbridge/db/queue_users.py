@@ -2,24 +2,24 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import datetime
 
 from jetbridge.db import operations, queue, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import WaitEnded
+from jetbridge.model.workflow import storing
 
 
 def cancel_requests(conn: Connection, user_id: str, project_id: str, now: datetime) -> None:
     """End the waits now, and record why. The scheduler's next pass then fails the operations."""
     queue.lock(conn)
     error = WaitEnded(reason="it was cancelled, because its user was removed from the project.")
-    failure = {"error": error.message, "error_code": error.code, "fault_code": error.http_status, "cancelled": True}
+    failure = storing(error=error.message, error_code=error.code, fault_code=error.http_status, cancelled=True)
     for entry in (each for each in queue.entries(conn) if each.since and each.project_id == project_id):
         servers.get(conn, entry.instance_uuid, deleted_too=True)  # locks its operations
         operation = operations.get(conn, entry.operation_id)
-        if operation.details["context"]["user"] != user_id:
+        if operation.fields.caller.user != user_id:
             continue
         queue.extend_wait(conn, entry.instance_uuid, now)
         if operation.state == "waiting":
-            operations.save(conn, replace(operation, details={**operation.details, **failure}))
+            operations.save(conn, operation.updated(failure))

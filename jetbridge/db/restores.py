@@ -15,6 +15,7 @@ from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.failure import RESTORED
 from jetbridge.model.image import ImageStatus
+from jetbridge.model.workflow import Details
 from jetbridge.pci import device as device_states
 from jetbridge.pci.used import suspected
 
@@ -98,4 +99,4 @@ def with_cancelled_build(conn: Connection, server_uuids: Collection[str]) -> fro
         .where(_i.uuid.in_(list(server_uuids)), _i.launched_at.is_(None), IS_BUILD, _b.state == "failed")
     )
     rows = conn.execute(query) if server_uuids else ()
-    return frozenset(row.instance_uuid for row in rows if (decoded(row.details) or {}).get("error_code") == CANCELLED)
+    return frozenset(row.instance_uuid for row in rows if Details(**decoded(row.details) or {}).error_code == CANCELLED)

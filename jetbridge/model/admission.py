@@ -15,7 +15,13 @@ from jetbridge.model.eviction import CAUSES, Eviction
 from jetbridge.model.needs import Condition, Host, Overdue, Overlap
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Footprint, Server, VmState
-from jetbridge.model.workflow import ACTIONS, FETCH_VOLUMES, WORKFLOWS, Action, Site
+from jetbridge.model.workflow import (
+    ACTIONS,
+    FETCH_VOLUMES,
+    WORKFLOWS,
+    Action,
+    Site,
+)
 from jetbridge.sentences import Sentence
 
 
@@ -107,10 +113,10 @@ def under_way(action: Action, facts: Facts) -> Operation | None:
     if not action.needs.repeatable or action.transition is None:
         return None
     for operation in facts.unfinished:
-        details = operation.details
+        details = operation.fields
         workflow = WORKFLOWS[operation.kind]
-        is_same = details["action"] == action.transition.name and not details.get("without_gpus")
-        if is_same and (not workflow.may_wait or workflow.long or details.get("waited") or details.get("preempted")):
+        is_same = details.action == action.transition.name and not details.without_gpus
+        if is_same and (not workflow.may_wait or workflow.long or details.waited or details.preempted):
             return operation
     return None
 
@@ -253,7 +259,7 @@ def _has_lost_boot_volume(facts: Facts) -> bool:
     """Return whether the Block Storage API's ``os-detach`` has taken the volume, or is taking it."""
     if not (facts.server.flavor.volume_backed and facts.server.launched_at):
         return False
-    leaving = {each.details.get("volume") for each in facts.unfinished if each.kind == "detach-volume"}
+    leaving = {each.fields.volume for each in facts.unfinished if each.kind == "detach-volume"}
     return not any(each.boots and each.uuid not in leaving for each in facts.server.attached_volumes)
 
 

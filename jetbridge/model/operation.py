@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any, Literal
 
 from jetbridge.model.verdict import Selection
+from jetbridge.model.workflow import Details, Update
 
 OperationState = Literal["running", "queued", "waiting", "done", "failed"]
 """``running`` needs a heartbeat. ``queued`` waits for a service and ``waiting`` for the user; both survive restarts."""
@@ -35,3 +36,12 @@ class Operation:
     created_at: datetime
     updated_at: datetime | None
     details: Mapping[str, Any] = field(default_factory=dict)
+    """The stored form. Read it through ``fields``, and change it with ``updated``."""
+
+    @property
+    def fields(self) -> Details:
+        """A typed copy of the details."""
+        return Details(**self.details)
+
+    def updated(self, update: Update) -> Operation:
+        return replace(self, details={**self.details, **update.values})

@@ -6,10 +6,18 @@ import enum
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from typing import TypedDict
 
 from jetbridge.errors import Invalid
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.space import GIB, size_text
+
+
+class UploadLocation(TypedDict):
+    """Where uploaded disks wait on a host."""
+
+    key: str
+    host: str
 
 
 class VolumeStatus(enum.StrEnum):
@@ -117,7 +125,7 @@ class NewVolume:
     volume_type: str | None = None
     bootable: bool = False
     has_new_efi_loader: bool = False
-    upload: dict[str, str] | None = None  # as in an operation's details. It is on ``host``
+    upload: UploadLocation | None = None  # as in an operation's details. It is on ``host``
 
 
 @dataclass(frozen=True)

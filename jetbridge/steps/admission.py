@@ -59,9 +59,7 @@ def load(
     Without ``for_copy``, leave out the image's properties, on which only a copy of the disk or a new login depends.
     """
     now, unfinished = utcnow(), operations.unfinished(conn, instance_uuid=server.uuid)
-    other_host = other_host or next(
-        (each.details["source_host"] for each in unfinished if each.state == "waiting"), None
-    )
+    other_host = other_host or next((each.fields.source_host for each in unfinished if each.state == "waiting"), None)
     agents = services.computes(conn, [host for host in (server.host, other_host) if host])
     up = {None, *(host for host, agent in agents.items() if agent.is_alive(now, down_time))}
     guest = _guest_settings(conn, server) if for_copy else GuestSettings()

@@ -27,7 +27,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.model.time_limit import Timer
 from jetbridge.model.waiting import is_preemptible
-from jetbridge.model.workflow import ACTIONS
+from jetbridge.model.workflow import ACTIONS, storing
 from jetbridge.quota.checks import Quotas
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps import admission, idle_servers, notice_events, stop_warnings, turn_rules, turns, waiting, workflows
@@ -69,7 +69,9 @@ def evict(conn: Connection, server: Server, cause: Eviction, settings: Settings)
         return workflows.proceed(conn, context, server, states.CONFIRM)
     runs = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
     if shelves:
-        return workflows.begin(conn, context, server, str(action.kind), transition=action.transition, start_guest=runs)
+        return workflows.begin(
+            conn, context, server, str(action.kind), storing(start_guest=runs), transition=action.transition
+        )
     return turns.begin_release(
         conn,
         context,
@@ -116,7 +118,7 @@ def evict_overdue(database: Database, bus: Bus, settings: Settings, source: str,
             logger.warning("Could not evict server %s; will retry: %s", uuid, error, extra={"server": uuid})
             continue
         if operation is not None:
-            workflows.announce(bus, RequestContext.from_message(operation.details["context"]), operation, source)
+            workflows.announce(bus, operation.fields.caller, operation, source)
     stop_warnings.record_due(database, timers, members, now, settings.update_resources_interval)
 
 

@@ -38,7 +38,7 @@ def action_ended(conn: Connection, server: Server, operation: Operation, details
     if is_deleting(server):
         return
     if workflow.frees_devices:
-        cause = _EVICTIONS.get(details.context["user"])
+        cause = _EVICTIONS.get(details.caller.user)
         if cause and (server.is_released or server.host is None):
             _stopped(conn, server, details, cause, now)
         return
@@ -59,7 +59,7 @@ def not_requeued(conn: Connection, server: Server, request_id: str) -> None:
 def wait_cancelled(conn: Connection, server: Server, operation: Operation, user_id: str) -> None:
     """Tell the owner that another user has ended the server's wait."""
     if user_id != server.user_id:
-        details = replace(Details(**operation.details), cancelled=True)
+        details = replace(operation.fields, cancelled=True)
         _did_not_start(conn, server, WORKFLOWS[operation.kind], details, utcnow())
 
 
@@ -92,7 +92,7 @@ def _has_waited(conn: Connection, server: Server, details: Details) -> bool:
     if details.search is None:
         return False
     try:  # a move or another attempt has reset ``waited``
-        _, events = actions.get(conn, server.uuid, details.context["request_id"])
+        _, events = actions.get(conn, server.uuid, details.request_id)
     except NotFound:
         return False
     return any(each.event == WAIT_EVENT for each in events)
@@ -108,7 +108,7 @@ def _started(conn: Connection, server: Server, details: Details, now: datetime) 
     ends = (deadline, reservation_members.end_times(conn, now, server.uuid).get(server.uuid))
     until = min((each for each in ends if each and each > now), default=None)
     sentence = Sentence.of("started.after_wait", at=now, until=until)
-    notices.add(conn, for_owner(server, Kind.STARTED, sentence, now, details.context["request_id"]))
+    notices.add(conn, for_owner(server, Kind.STARTED, sentence, now, details.request_id))
 
 
 def _did_not_start(conn: Connection, server: Server, workflow: Workflow, details: Details, now: datetime) -> None:
@@ -119,12 +119,12 @@ def _did_not_start(conn: Connection, server: Server, workflow: Workflow, details
         sentence = sentence.with_fields(remedy="recreate")
     elif sentence.remedy is None:
         sentence = sentence.with_fields(remedy="start")
-    notices.add(conn, for_owner(server, Kind.WAIT_FAILED, sentence, now, details.context["request_id"]))
+    notices.add(conn, for_owner(server, Kind.WAIT_FAILED, sentence, now, details.request_id))
 
 
 def _stopped(conn: Connection, server: Server, details: Details, cause: Eviction, now: datetime) -> None:
     sentence = Sentence.of(cause.code, at=now, remedy="wait" if details.preempted else "start")
-    notices.add(conn, for_owner(server, Kind.STOPPED, sentence, now, details.context["request_id"]))
+    notices.add(conn, for_owner(server, Kind.STOPPED, sentence, now, details.request_id))
 
 
 def _announce_reservations(now: datetime, conn: Connection) -> None:

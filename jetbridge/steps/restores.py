@@ -30,7 +30,16 @@ from jetbridge.model.claim import Role
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
 from jetbridge.model.volume import VolumeStatus
-from jetbridge.model.workflow import END, UPDATE_ALLOCATION, WORKFLOWS, Details, ImageRole, Site, Workflow, is_deleting
+from jetbridge.model.workflow import (
+    END,
+    UPDATE_ALLOCATION,
+    WORKFLOWS,
+    Details,
+    ImageRole,
+    Site,
+    Workflow,
+    is_deleting,
+)
 from jetbridge.steps import notice_events, workflows
 
 logger = logging.getLogger(__name__)
@@ -75,7 +84,7 @@ def _keep_old_disk(conn: Connection, server: Server) -> None:
 def cancel(conn: Connection, server: Server | None, operation: Operation) -> Operation:
     workflow = WORKFLOWS[operation.kind]
     details = replace(
-        Details(**operation.details),
+        operation.fields,
         error=f"{REASON} {workflow.after_restore}" if server else REASON,
         error_code=restores.CANCELLED,
         has_token=False,

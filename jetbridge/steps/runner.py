@@ -5,9 +5,9 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import timedelta
-from typing import Any
+from typing import TYPE_CHECKING, Any, ParamSpec, Protocol
 
 from jetbridge.db import claims, operations
 from jetbridge.db.clock import utcnow
@@ -19,7 +19,17 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
 from jetbridge.model.states import Transition
-from jetbridge.model.workflow import CLEANUP, WORKFLOWS, Details, Site, Workflow, is_deleting
+from jetbridge.model.workflow import (
+    CLEANUP,
+    UNCHANGED,
+    WORKFLOWS,
+    Details,
+    Site,
+    Update,
+    Workflow,
+    is_deleting,
+    storing,
+)
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps import workflows
 from jetbridge.steps.locks import ServerLocks
@@ -32,6 +42,20 @@ class Interrupted(Exception):
     """The step must stop without a result: the process is stopping, the server is being deleted, or the step was skipped
     or cancelled.
     """
+
+
+_Fields = ParamSpec("_Fields")
+
+
+class _Commit(Protocol[_Fields]):
+    def __call__(
+        self, work: Callable[[Connection], object] = ..., /, *_: _Fields.args, **changes: _Fields.kwargs
+    ) -> None: ...
+
+
+def _with_keywords_of(constructor: Callable[_Fields, Details]) -> Callable[[Callable[..., None]], _Commit[_Fields]]:
+    """Have mypy check the keywords of ``Job.commit`` as it checks those of ``storing``. The method stays as it is."""
+    return lambda method: method
 
 
 @dataclass
@@ -48,8 +72,8 @@ class Job:
     """Whether an earlier run of this step was interrupted, and may have made some of its changes."""
     result: Transition | None = None
     """The server's transition if the operation ends after this step. None: the workflow's own."""
-    notes: dict[str, Any] = field(default_factory=dict)
-    """Changes to the details that are stored when the step ends, even if it fails."""
+    notes: Update = UNCHANGED
+    """Changes to the details that are stored when the step ends, even if it fails. Add to them with ``|=``."""
     current_part: str | None = None
     completed: Job | Operation | None = None
 
@@ -106,44 +130,60 @@ class Job:
         with self.database.read() as conn:
             self.check(conn)
 
-    def save(self, conn: Connection, **changes: Any) -> None:
-        """Run ``check``, and store the details with these changes."""
+    def save(self, conn: Connection, update: Update = UNCHANGED) -> None:
+        """Run ``check``, and store the details with this update."""
         _, stored = self.check(conn)
-        operations.save(conn, replace(stored, details={**stored.details, **changes}))
+        operations.save(conn, stored.updated(update))
 
-    def commit(self, work: Callable[[Connection], object] = lambda conn: None, **changes: Any) -> None:
-        """Run ``save`` and ``work`` in one transaction."""
+    @_with_keywords_of(Details)
+    def commit(self, work: Callable[[Connection], object] = lambda conn: None, /, **changes: Any) -> None:
+        """Store these fields of the details and run ``work``, in one transaction that begins with ``check``."""
+        update = storing(**changes)
 
         def write(conn: Connection) -> None:
-            self.save(conn, **changes)
+            self.save(conn, update)
             work(conn)
 
         self.database.write(write)
-        self.details = replace(self.details, **changes)
+        self.details = update.applied_to(self.details)
 
-    def complete(self, conn: Connection, *, again: bool = False, following: str | None = None, **changes: Any) -> None:
+    def complete(
+        self, conn: Connection, update: Update = UNCHANGED, *, again: bool = False, following: str | None = None
+    ) -> None:
         """Like ``save``, and record the step's success in this transaction, which must be the step's last change.
 
         With ``again``, the step is queued once more. A child operation or the periodic pass wakes it.
         ``following`` replaces the step that the workflow has next.
         """
         server, stored = self.check(conn)
-        stored = replace(stored, details={**stored.details, **changes})
-        following = stored.step if again else following or workflows.step_of(stored).then
-        self.completed = self.runner.advance(conn, self, server, stored, following)
+        if again:
+            following = stored.step
+        elif following is None:
+            following = workflows.step_of(stored).then
+        self.completed = self.runner.advance(conn, self, server, stored.updated(update), following)
 
-    def continue_as(self, conn: Connection, kind: str, step: str | None = None, **changes: Any) -> None:
+    def continue_as(self, conn: Connection, kind: str, update: Update = UNCHANGED, *, step: str | None = None) -> None:
         """Like ``complete``, but go on in another workflow, by default at its first step.
 
         The row and the action stay the same.
         """
         server, stored = self.check(conn)
-        stored = replace(stored, kind=kind, details={**stored.details, **changes})
+        stored = replace(stored.updated(update), kind=kind)
         self.completed = self.runner.advance(conn, self, server, stored, step or next(iter(WORKFLOWS[kind].steps)))
 
     def owns(self, stored: Operation) -> bool:
         mine = self.operation
         return (stored.state, stored.step, stored.host, stored.owner) == ("running", mine.step, mine.host, mine.owner)
+
+
+if TYPE_CHECKING:
+
+    def _mistakes(job: Job) -> None:
+        """mypy reports an unused ``ignore`` here if it no longer finds one of these mistakes."""
+        job.commit(layuot="")  # type: ignore[call-arg]
+        job.commit(layout=1)  # type: ignore[arg-type]
+        storing(layuot="")  # type: ignore[call-arg]
+        storing(layout=1)  # type: ignore[arg-type]
 
 
 @dataclass(frozen=True)
@@ -205,7 +245,7 @@ class Runner:
         cause: Exception | None = None,
     ) -> Job | Operation:
         """Go to the named step. If it runs here, take it in the same transaction and return its job."""
-        details = Details(**{**stored.details, **job.notes})
+        details = stored.updated(job.notes).fields
         if cause is not None:
             part = job.current_part or (stored.step if WORKFLOWS[stored.kind].long else None)
             error = f"{error_text(cause)} (step {part})" if part else error_text(cause)
@@ -230,10 +270,10 @@ class Runner:
     def _mark_running(
         self, conn: Connection, context: RequestContext | None, server: Server | None, operation: Operation
     ) -> Job:
-        resumed, details = operation.state == "running", Details(**operation.details)
+        resumed, details = operation.state == "running", operation.fields
         operation = operations.save(conn, replace(operation, state="running", owner=self.owner))
-        if context is None or context.request_id != details.context["request_id"]:
-            context = RequestContext.from_message(details.context)
+        if context is None or context.request_id != details.request_id:
+            context = details.caller
         server_claims = claims.of_server(conn, server) if server and (server.launched_at or server.host) else ()
         return Job(self, context, operation, details, server, {claim.uuid: claim for claim in server_claims}, resumed)
 
@@ -245,7 +285,7 @@ class Runner:
             abandoned = operation.owner in (self.owner, *dead_owners) or timed_out
             if not self._runs_here(operation) or (operation.state == "running" and not abandoned):
                 return None
-            if context is None and operation.state == "queued" and operation.details.get("has_token") and not timed_out:
+            if context is None and operation.state == "queued" and operation.fields.has_token and not timed_out:
                 return None  # its message may still arrive, and only that has the user's token
             return self._mark_running(conn, context, server, operation)
 
@@ -301,7 +341,9 @@ class Runner:
                 extra=fields,
                 exc_info=not isinstance(error, JetbridgeError),
             )
-            cause = error if next_step != name and name not in CLEANUP else None
+            # A step that will be retried has not failed the operation. Nor has a cleanup.
+            if next_step != name and name not in CLEANUP:
+                cause = error
 
         def advance(conn: Connection) -> Job | Operation:
             server, stored = workflows.lock(conn, operation.instance_uuid, operation.id)

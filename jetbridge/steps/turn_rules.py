@@ -16,7 +16,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.model.time_limit import Timer, has_limit, limit_seconds
 from jetbridge.model.turn_rules import Exemption, changes_running_limit, for_server, spec_with
-from jetbridge.model.workflow import WORKFLOWS
+from jetbridge.model.workflow import WORKFLOWS, storing
 from jetbridge.pci.used import is_drive
 from jetbridge.steps import waiting
 
@@ -72,9 +72,9 @@ def take_without_gpus(conn: Connection, server_uuid: str) -> Operation | None:
     if not waiting.waits_in_queue(operation) or WORKFLOWS[operation.kind].copies_disks:
         return None
     _store(conn, server, flavor)
-    if requested := operation.details["spec"]:
+    if requested := operation.fields.spec:
         spec = request_specs.to_json(spec_with(request_specs.from_json(requested), flavor))
-        operations.save(conn, replace(operation, details={**operation.details, "spec": spec}))
+        operations.save(conn, operation.updated(storing(spec=spec)))
     return waiting.resume(conn, server_uuid, operation.id)
 
 

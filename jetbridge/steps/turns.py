@@ -23,7 +23,15 @@ from jetbridge.model.host_search import HostSearch
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server
-from jetbridge.model.workflow import CLAIM_AND_RESCUE, CLAIM_AND_START, STOP_AND_RELEASE, WAIT_EVENT, Details
+from jetbridge.model.workflow import (
+    CLAIM_AND_RESCUE,
+    CLAIM_AND_START,
+    STOP_AND_RELEASE,
+    UNCHANGED,
+    WAIT_EVENT,
+    Update,
+    storing,
+)
 from jetbridge.model.workflow.common import END_ATTEMPT, FIND_HOST
 from jetbridge.model.workflow.released import CLAIM_DISK_SPACE
 from jetbridge.pci.port import VnicType
@@ -47,12 +55,10 @@ def begin_release(
     """
     if server.preempted_at is not None:
         servers.update(conn, server.uuid, preempted_at=None)
-    details: dict[str, Any] = {
-        "grace_seconds": grace_seconds,
-        "preempted": preempted,
-        "without_gpus": server.footprint is Footprint.WITHOUT_GPUS,
-    }
-    return workflows.begin(conn, context, server, STOP_AND_RELEASE, transition=transition, **details)
+    update = storing(
+        grace_seconds=grace_seconds, preempted=preempted, without_gpus=server.footprint is Footprint.WITHOUT_GPUS
+    )
+    return workflows.begin(conn, context, server, STOP_AND_RELEASE, update, transition=transition)
 
 
 def why_stay(conn: Connection, server: Server, settings: Settings) -> str | None:
@@ -115,16 +121,16 @@ def begin_start(
     assert claim is not None
     assert server.footprint is not Footprint.FULL
     quotas.reserve(conn, server, spec, context.request_id)
-    details: dict[str, Any] = {
-        "spec": request_specs.to_json(spec),
-        "source": claim.uuid,
-        "start_guest": True,
-        "without_gpus": without_gpus,
-        "preempted": preempted,
-        "wait_seconds": wait_seconds,
-        "search": to_json(HostSearch(CLAIM_AND_START, stay)),
-    }
-    return workflows.begin(conn, context, server, CLAIM_AND_START, transition=transition, **details)
+    update = storing(
+        spec=request_specs.to_json(spec),
+        source=claim.uuid,
+        start_guest=True,
+        without_gpus=without_gpus,
+        preempted=preempted,
+        wait_seconds=wait_seconds,
+        search=to_json(HostSearch(CLAIM_AND_START, stay)),
+    )
+    return workflows.begin(conn, context, server, CLAIM_AND_START, update, transition=transition)
 
 
 def begin_disk_move(
@@ -133,21 +139,21 @@ def begin_disk_move(
     server: Server,
     spec: RequestSpec,
     action: states.Transition,
-    **details: Any,
+    update: Update = UNCHANGED,
 ) -> Operation:
     """Queue the move of a released server to a host with space for the disks of ``spec``, which it then has."""
-    details |= {"spec": request_specs.to_json(spec), "search": to_json(HostSearch(CLAIM_DISK_SPACE))}
+    update |= storing(spec=request_specs.to_json(spec), search=to_json(HostSearch(CLAIM_DISK_SPACE)))
     transition = replace(action, task=states.MIGRATE.task)
-    return workflows.begin(conn, context, server, CLAIM_DISK_SPACE, transition=transition, **details)
+    return workflows.begin(conn, context, server, CLAIM_DISK_SPACE, update, transition=transition)
 
 
 def move_while_waiting(
     conn: Connection, server: Server, operation: Operation, spec: dict[str, Any], parent: int
 ) -> Operation:
     """Move a server whose start waits in the queue to the host that ``spec`` names. The start then waits on."""
-    details = replace(Details(**operation.details), parent=parent, waited=False)
+    details = replace(operation.fields, parent=parent, waited=False)
     details.search = to_json(replace(search_of(operation), drain=spec, drain_error=None))
-    actions.finish_events(conn, server.uuid, details.context["request_id"], only=WAIT_EVENT)
+    actions.finish_events(conn, server.uuid, details.request_id, only=WAIT_EVENT)
     return workflows.go_to(conn, server, replace(operation, kind=CLAIM_DISK_SPACE), details, FIND_HOST)
 
 
@@ -163,15 +169,15 @@ def searches_host(operation: Operation) -> bool:
 
 def search_of(operation: Operation) -> HostSearch:
     """Return the state of an operation that ``searches_host``."""
-    details = operation.details
-    if stored := details.get("search"):
+    details = operation.fields
+    if stored := details.search:
         return from_json(HostSearch, stored)
     if not workflows.workflow_of(operation).moves_released:
         return HostSearch(operation.kind)
     # Earlier releases stored none for a start. They also confined a start that had moved, and a preempted one for a while.
-    is_confined = bool(details["spec"]["force_hosts"]) and not workflows.workflow_of(operation).copies_disks
-    goal = CLAIM_AND_RESCUE if details.get("rescue") else CLAIM_AND_START
-    return HostSearch(goal, stay=is_confined and not details.get("preempted"))
+    is_confined = bool(details.spec["force_hosts"]) and not workflows.workflow_of(operation).copies_disks
+    goal = CLAIM_AND_RESCUE if details.rescue else CLAIM_AND_START
+    return HostSearch(goal, stay=is_confined and not details.preempted)
 
 
 def takes_servers(conn: Connection, host: str, down_time: int) -> bool:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 from dataclasses import replace
-from typing import Any
 
 from jetbridge.config.settings import Settings
 from jetbridge.db import actions, flavors, operations, restore_holds
@@ -14,7 +13,7 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.operation import Operation
 from jetbridge.model.turn_rules import with_values
 from jetbridge.model.waiting import WAIT_KEY, requested_wait, wait_seconds
-from jetbridge.model.workflow import WAIT, WAIT_EVENT, Details
+from jetbridge.model.workflow import WAIT, WAIT_EVENT, Update, storing
 from jetbridge.steps import workflows
 from jetbridge.steps.runner import Job
 
@@ -44,7 +43,7 @@ def must_wait(job: Job, error: JetbridgeError) -> bool:
     return isinstance(error, WaitsForDevices) or (job.details.waited and isinstance(error, ServiceUnavailable))
 
 
-def enter_queue(job: Job, **changes: Any) -> None:
+def enter_queue(job: Job, update: Update) -> None:
     """End a scheduling step whose request the scheduler has put into the queue."""
     uuid, request_id = job.server.uuid, job.context.request_id
 
@@ -52,8 +51,8 @@ def enter_queue(job: Job, **changes: Any) -> None:
         if not job.details.waited:
             actions.start_event(conn, uuid, request_id, WAIT_EVENT)
         # The user's token would not outlive the wait, so the later steps run as the service user.
-        cleared: dict[str, Any] = {"target_host": None, "error": None, "error_code": None, "has_token": False}
-        job.complete(conn, following=WAIT, waited=True, **(cleared | changes))
+        cleared = storing(target_host=None, error=None, error_code=None, has_token=False)
+        job.complete(conn, cleared | update | storing(waited=True), following=WAIT)
 
     job.database.write(write)
     if not job.details.waited:
@@ -78,7 +77,7 @@ def resume(conn: Connection, server_uuid: str, operation_id: int) -> Operation |
     if server and workflows.workflow_of(operation).may_wait and (hold := restore_holds.of_server(conn, server)):
         # A host has reported the server's newer disk since the request was admitted.
         return give_up(conn, server_uuid, operation_id, Conflict(hold.reason(server_uuid, is_admin=False)))
-    details, step = Details(**operation.details), workflows.step_of(operation)
+    details, step = operation.fields, workflows.step_of(operation)
     return workflows.go_to(conn, server, operation, details, step.on_error if details.cancelled else step.then)
 
 
@@ -87,7 +86,7 @@ def give_up(conn: Connection, server_uuid: str, operation_id: int, error: Jetbri
     server, operation = workflows.lock(conn, server_uuid, operation_id)
     if not waits_in_queue(operation):
         return None
-    details = Details(**operation.details)
+    details = operation.fields
     if not details.cancelled:  # otherwise it has its reason
         details = replace(details, error=error.message, error_code=error.code, fault_code=error.http_status)
     return workflows.go_to(conn, server, operation, details, workflows.step_of(operation).on_error)
@@ -97,8 +96,8 @@ def cancel(conn: Connection, server_uuid: str, operation_id: int, down_time: int
     """Fail an operation that is in a cancellable step. A step that is running notices that itself, and stops."""
     _, operation = workflows.lock(conn, server_uuid, operation_id)
     error = WaitEnded(reason="it was cancelled.")
-    failure = {"error": error.message, "error_code": error.code, "fault_code": error.http_status}
-    operation = operations.save(conn, replace(operation, details={**operation.details, **failure, "cancelled": True}))
+    failure = storing(error=error.message, error_code=error.code, fault_code=error.http_status, cancelled=True)
+    operation = operations.save(conn, operation.updated(failure))
     return workflows.skip_blocked_steps(conn, operation, down_time)
 
 

@@ -33,12 +33,15 @@ from jetbridge.model.workflow import (
     DECISIONS,
     END,
     FOLLOW,
+    UNCHANGED,
     WORKFLOWS,
     Details,
     Site,
+    Update,
     Workflow,
     WorkflowStep,
     is_deleting,
+    storing,
 )
 from jetbridge.rpc.bus import Bus, Payload
 from jetbridge.steps import notice_events
@@ -54,10 +57,10 @@ def begin(
     context: RequestContext,
     server: Server,
     kind: str,
+    update: Update = UNCHANGED,
     *,
     transition: Transition | None = None,
     step: str | None = None,
-    **details: Any,
 ) -> Operation:
     """Queue a workflow for a server that this transaction has read. Call ``announce`` after the commit.
 
@@ -70,22 +73,27 @@ def begin(
     transition.check(server)
     make_way(conn, server, workflow.needs.overlap, kind)
     if workflow.long:
-        details["source"] = source.uuid if (source := claims.current(conn, server)) else None
+        source = claims.current(conn, server)
+        update |= storing(source=source.uuid if source else None)
     initial_details = Details(
         uuid=str(uuid4()),
-        context={},
         action=transition.name,
         start_guest=server.vm_state not in (VmState.STOPPED, VmState.RESCUED),  # its disk may be half repaired
         project_id=server.project_id,
         old_flavor_id=server.flavor.id,
         source_host=server.host,
     )
-    operation = replace(operations.new(server.uuid, kind), details=vars(initial_details) | details)
+    operation = replace(operations.new(server.uuid, kind), details=vars(initial_details)).updated(update)
     return _start_action(conn, context, server, operation, transition, step or next(iter(workflow.steps)))
 
 
 def begin_builds(
-    conn: Connection, context: RequestContext, created: tuple[Server, ...], *, may_wait: bool = False, **details: Any
+    conn: Connection,
+    context: RequestContext,
+    created: tuple[Server, ...],
+    update: Update = UNCHANGED,
+    *,
+    may_wait: bool = False,
 ) -> list[Operation]:
     """Queue the builds of one request. The first schedules them all, so that all servers get a host or none does.
 
@@ -94,10 +102,10 @@ def begin_builds(
     for server in created:
         consumers.record(conn, server.uuid)
     if may_wait:
-        return [begin(conn, context, each, "build", **details) for each in created]
-    followers = [begin(conn, context, each, "build", step=FOLLOW, **details) for each in created[1:]]
+        return [begin(conn, context, each, "build", update) for each in created]
+    followers = [begin(conn, context, each, "build", update, step=FOLLOW) for each in created[1:]]
     ids = [each.id for each in followers]
-    return [begin(conn, context, created[0], "build", followers=ids, **details), *followers]
+    return [begin(conn, context, created[0], "build", update | storing(followers=ids)), *followers]
 
 
 def begin_drain(conn: Connection, context: RequestContext, node: ComputeNode, moves: list[dict[str, Any]]) -> Operation:
@@ -107,10 +115,13 @@ def begin_drain(conn: Connection, context: RequestContext, node: ComputeNode, mo
     return go_to(conn, None, operations.new(node.uuid, "drain"), details, "move-servers")
 
 
-def begin_on_host(conn: Connection, context: RequestContext, uuid: str, kind: str, host: str, **more: Any) -> Operation:
+def begin_on_host(
+    conn: Connection, context: RequestContext, uuid: str, kind: str, host: str, update: Update = UNCHANGED
+) -> Operation:
     """Queue a workflow for an object on a host, such as a volume. It is stored under that object's UUID."""
     caller = replace(context, token=None).to_message()
-    details = Details(str(uuid4()), caller, kind, False, context.project, None, source_host=host, **more)
+    details = Details(str(uuid4()), caller, kind, False, context.project, None, source_host=host)
+    details = update.applied_to(details)
     details.has_token = bool(context.token)
     return go_to(conn, None, operations.new(uuid, kind), details, next(iter(WORKFLOWS[kind].steps)))
 
@@ -131,7 +142,7 @@ def make_way(conn: Connection, server: Server, overlap: Overlap, name: str) -> N
         raise error
     for operation in unfinished:
         if workflow_of(operation).needs.overlap is Overlap.POWER:
-            details = replace(Details(**operation.details), error=f"A later {name} replaced this operation.")
+            details = replace(operation.fields, error=f"A later {name} replaced this operation.")
             go_to(conn, server, operation, details, END)
 
 
@@ -152,7 +163,7 @@ def _start_action(
     )
     event = workflow.event or f"compute_{transition.name}"
     actions.start_event(conn, uuid, context.request_id, event, host=None if workflow.long else server.host)
-    details = replace(Details(**operation.details), error=None, error_code=None, has_token=bool(context.token))
+    details = replace(operation.fields, error=None, error_code=None, has_token=bool(context.token))
     details.context, details.action = replace(context, token=None).to_message(), transition.name
     return go_to(conn, server, operation, details, step)
 
@@ -195,8 +206,8 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     """Give the server its final state, and finish the user's action with the operation's error, if it has one."""
     if server is None or server.deleted:  # the delete has finished all actions
         return
-    details, uuid = Details(**operation.details), server.uuid
-    request_id, error, note = details.context["request_id"], details.error, None
+    details, uuid = operation.fields, server.uuid
+    request_id, error, note = details.request_id, details.error, None
     if error is not None:
         result = state_after_failure(details, result)
     changes: servers.Changes = {"launched_at": utcnow()} if result is states.BUILT else {"progress": 0}
@@ -256,7 +267,7 @@ def lock(conn: Connection, uuid: str, operation_id: int) -> tuple[Server | None,
 def is_cancelled(operation: Operation) -> bool:
     """Return whether the owner has cancelled the operation, and its present step must give way to ``on_error``."""
     is_cancellable = operation.step in workflow_of(operation).cancellable and step_of(operation).on_error is not None
-    return is_cancellable and bool(operation.details.get("cancelled"))
+    return is_cancellable and operation.fields.cancelled
 
 
 def fallback_step(
@@ -275,7 +286,7 @@ def fallback_step(
     if is_deleting(server) and not step.always and (down or operation.state != "running"):
         return workflow.on_delete, DELETED
     if is_cancelled(operation) and (down or operation.state != "running"):
-        return str(step.on_error), operation.details["error"]
+        return str(step.on_error), operation.fields.error
     if not (down and step.if_down and (fenced or not step.fenced)):
         return None
     error = None if step.optional else f"Host {operation.host} went down in step {operation.step}."
@@ -285,7 +296,7 @@ def fallback_step(
 def after_fallbacks(conn: Connection, server: Server | None, operation: Operation, down_time: int) -> Operation:
     """Apply ``fallback_step`` until the operation is at a step that can run. The caller stores the operation."""
     while fallback := fallback_step(conn, server, operation, down_time):
-        details = replace(Details(**operation.details), error=fallback[1])
+        details = replace(operation.fields, error=fallback[1])
         operation = replace(at_step(conn, server, operation, details, fallback[0]), heartbeat=utcnow())
     return operation
 
@@ -300,7 +311,7 @@ def skip_blocked_steps(conn: Connection, seen: Operation, down_time: int) -> Ope
 def skip_unsent(conn: Connection, seen: Operation, error: JetbridgeError) -> Operation:
     """Treat the service of a queued step as down, because the step could not be sent to it."""
     server, operation = load(conn, seen)
-    step, details = step_of(operation), Details(**operation.details)
+    step, details = step_of(operation), operation.fields
     if (operation.state, operation.step) != ("queued", seen.step) or step.if_down is None or step.fenced:
         return operation
     if not step.optional:
@@ -320,8 +331,9 @@ def announce(bus: Bus, context: RequestContext, operation: Operation, source: st
     """Send a queued step to the service that runs it. Return the error if that fails; the step then stays queued."""
     if operation.state != "queued" or step_of(operation).site is Site.LEADER:
         return None
-    if context.request_id != operation.details["context"]["request_id"]:
-        context = RequestContext.from_message(operation.details["context"])
+    details = operation.fields
+    if context.request_id != details.request_id:
+        context = details.caller
     topic = "compute" if operation.host else "conductor"
     try:
         bus.cast(context, topic, "run_operation", message(operation), source=source, server=operation.host)

@@ -76,7 +76,7 @@ def check(conn: Connection, move: Move) -> None:
         return
     if volume is None or volume.status == VolumeStatus.DELETING:
         move.state, move.reason = "skipped", "it was deleted"
-    elif volume.host == operation.details["source_host"]:
+    elif volume.host == operation.fields.source_host:
         raise Conflict(operation.reason or "The move has failed.")
     else:
         move.state = "moved"

@@ -29,6 +29,7 @@ from jetbridge.model.volume import (
     VolumeSnapshot,
     VolumeStatus,
 )
+from jetbridge.model.workflow import UNCHANGED, Update, storing
 from jetbridge.policy.engine import require
 from jetbridge.quota import objects
 from jetbridge.quota import volumes as volume_quotas
@@ -78,7 +79,7 @@ class EmbeddedVolumes:
             quotas.lock(conn, context.project)
             if rows.find(conn, new.key):
                 return visible(conn, context, new.key).as_volume(rows.attachments(conn, volume_id=new.key)), []
-            volume, queued = self._add(conn, context, self._plan_volume(conn, context, new), upload=new.upload)
+            volume, queued = self._add(conn, context, self._plan_volume(conn, context, new), storing(upload=new.upload))
             return volume.as_volume(()), queued
 
         volume, queued = self._grow(context, "volume-create", write)
@@ -129,7 +130,7 @@ class EmbeddedVolumes:
         return snapshot.as_snapshot()
 
     def _add(
-        self, conn: Connection, context: RequestContext, volume: LocalVolume, **details: Any
+        self, conn: Connection, context: RequestContext, volume: LocalVolume, update: Update = UNCHANGED
     ) -> tuple[LocalVolume, Queued]:
         pending = needed.new_volumes(conn, volume.project_id).get(volume.id)
         if pending is None:  # a new server has held the quota for its volumes since it was accepted
@@ -138,7 +139,7 @@ class EmbeddedVolumes:
             volume_quotas.admit(conn, volume.project_id, {kind: 1, GIGABYTES: volume.size_gb}, volume.size_gb)
         with hosts.admitting(conn, volume.host, volume.size_gb, pending.server_uuid if pending else None):
             volume = rows.create(conn, volume if volume.host else replace(volume, status=AVAILABLE))
-        return volume, _begin(conn, context, volume, "volume-create", **details)
+        return volume, _begin(conn, context, volume, "volume-create", update)
 
     def update(
         self, context: RequestContext, key: str, change: Callable[[LocalVolume], LocalVolume], *, snapshot: bool = False
@@ -174,8 +175,8 @@ class EmbeddedVolumes:
             volume = visible(conn, context, volume_id)
             require_uploadable(conn, volume)
             rows.save(conn, replace(volume, status=VolumeStatus.UPLOADING, fault=None))
-            details = {"image_id": image_id, "changes": {"disk_format": disk_format}}
-            return _begin(conn, context, volume, "volume-upload", **details)
+            update = storing(image_id=image_id, changes={"disk_format": disk_format})
+            return _begin(conn, context, volume, "volume-upload", update)
 
         self._announce(context, self.database.write(write))
 
@@ -371,8 +372,10 @@ def _delete(conn: Connection, context: RequestContext, volume: LocalVolume, *, l
     return _begin(conn, context, rows.save(conn, replace(volume, status=DELETING, fault=None)), "volume-delete")
 
 
-def _begin(conn: Connection, context: RequestContext, volume: LocalVolume, kind: str, **details: Any) -> Queued:
-    return [workflows.begin_on_host(conn, context, volume.id, kind, volume.host, **details)] if volume.host else []
+def _begin(
+    conn: Connection, context: RequestContext, volume: LocalVolume, kind: str, update: Update = UNCHANGED
+) -> Queued:
+    return [workflows.begin_on_host(conn, context, volume.id, kind, volume.host, update)] if volume.host else []
 
 
 def _service_context() -> RequestContext:

@@ -16,6 +16,7 @@ from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.operation import Operation
 from jetbridge.model.volume import VolumeStatus
 from jetbridge.model.volume_copy import CopyRole, VolumeCopy
+from jetbridge.model.workflow import storing
 from jetbridge.steps import workflows
 from jetbridge.volume import hosts
 
@@ -45,7 +46,7 @@ def begin(
     # The operation is stored first, because its copy refers to it. A refusal must leave no trace of it.
     with hosts.admitting(conn, host, _check(conn, volume, host, down_time), block_devices.server_of(conn, volume.id)):
         operation = workflows.begin_on_host(
-            conn, context, volume.id, "volume-move", str(volume.host), target_host=host, parent=parent
+            conn, context, volume.id, "volume-move", str(volume.host), storing(target_host=host, parent=parent)
         )
     reserve(conn, volume.id, host, operation.id, down_time)
     return operation

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute.fit_check import fits_now
@@ -20,7 +19,7 @@ from jetbridge.model.needs import Needs
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
-from jetbridge.model.workflow import Action
+from jetbridge.model.workflow import UNCHANGED, Action, Update
 from jetbridge.model.workflow.released import CLAIM_DISK_SPACE
 from jetbridge.steps import gate, turns
 
@@ -74,7 +73,7 @@ def in_place_or_elsewhere(
     *,
     may_move: bool = True,
     check_quota: Callable[[Connection], None] = lambda conn: None,
-    **details: Any,
+    update: Update = UNCHANGED,
 ) -> Operation:
     """Run the transaction ``in_place``. If that finds the host full, queue a move that gives the server ``spec``."""
     database, bus = call.services.database, call.services.bus
@@ -91,7 +90,7 @@ def in_place_or_elsewhere(
         check_quota(conn)
         gate.require_request(conn, call.services.quotas, server, spec)
         assert action.transition is not None
-        return turns.begin_disk_move(conn, call.context, server, spec, action.transition, **details)
+        return turns.begin_disk_move(conn, call.context, server, spec, action.transition, update)
 
     return gate.write(database, bus, call.context, kind, move)
 

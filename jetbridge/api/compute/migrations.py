@@ -53,7 +53,7 @@ def index(listing: Annotated[Listing, Query()], request: Request, call: ComputeC
 
 
 def _view(operation: Operation) -> dict[str, Any]:
-    details = Details(**operation.details)
+    details = operation.fields
     return {
         "id": operation.id,
         "uuid": details.uuid,
@@ -64,7 +64,7 @@ def _view(operation: Operation) -> dict[str, Any]:
         **dict.fromkeys(_HOST_FIELDS[2:], details.target_host),
         "old_instance_type_id": details.old_flavor_id,
         "new_instance_type_id": details.spec["flavor"]["id"],
-        "user_id": details.context["user"],
+        "user_id": details.caller.user,
         "project_id": details.project_id,
         "created_at": microseconds(operation.created_at),
         "updated_at": microseconds(operation.updated_at),

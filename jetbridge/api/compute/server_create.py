@@ -53,6 +53,7 @@ from jetbridge.model.security_group import default_group_id
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.model.share import requested_shares
 from jetbridge.model.waiting import check_hint, wait_seconds
+from jetbridge.model.workflow import storing
 from jetbridge.network.addresses import require_free
 from jetbridge.network.embedded import mac_address
 from jetbridge.network.floating import require_routed
@@ -194,8 +195,7 @@ def create(
             conn,
             call.context,
             stored,
-            imported=planned.imported,
-            binds_arqs=bool(requested_profiles(sample)),
+            storing(imported=planned.imported, binds_arqs=bool(requested_profiles(sample))),
             may_wait=may_wait,
         )
 

@@ -19,7 +19,7 @@ from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.firmware import NAMES, PROPERTY, Firmware, in_effect
 from jetbridge.model.hardware_version import LATEST, ORIGINAL
 from jetbridge.model.operation import Operation
-from jetbridge.model.workflow import CHANGE_FIRMWARE
+from jetbridge.model.workflow import CHANGE_FIRMWARE, storing
 from jetbridge.steps import workflows
 
 
@@ -81,6 +81,6 @@ def _change_firmware(call: Call, server_id: str, body: UpgradeHardware) -> None:
     def write(conn: Connection) -> Operation:
         server, *_ = admit(call, conn, server_id, CHANGE_FIRMWARE)
         changes = {"firmware": body.firmware, "hardware_version": body.version}
-        return workflows.begin(conn, call.context, server, CHANGE_FIRMWARE, changes=changes)
+        return workflows.begin(conn, call.context, server, CHANGE_FIRMWARE, storing(changes=changes))
 
     run_and_wait(call, call.services.database.write(write))

@@ -33,7 +33,8 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.routed import NETWORK_ID, SUBNET_ID
 from jetbridge.model.server import NetworkRequest, Server
 from jetbridge.model.timeouts import pinning_seconds
-from jetbridge.model.workflow import Details
+from jetbridge.model.workflow import Details, storing
+from jetbridge.model.workflow.details import NicChange
 from jetbridge.network.nics import NicRequest, choose, request_of
 from jetbridge.pci.port import ACCELERATOR_VNICS
 from jetbridge.pci.request import PciRequest
@@ -106,7 +107,7 @@ def attach(server_id: str, body: AttachInterface, call: ComputeCall) -> dict[str
     if attachment.fixed_ips and not attachment.net_id:
         raise Invalid("Invalid input for field/attribute fixed_ips: it needs net_id. Give the network, too.")
     limits.NICS.check((*find(call, server_id).networks, attachment))
-    nic = {
+    nic: NicChange = {
         "port_id": attachment.port_id,
         "network_id": attachment.net_id,
         "fixed_ips": [fixed.ip_address for fixed in attachment.fixed_ips],
@@ -135,7 +136,7 @@ def _run_to_end(call: Call, server: Server, operation: Operation) -> Details:
         raise
     with call.services.database.read() as conn:
         operation = operations.get(conn, operation.id)
-    details = Details(**operation.details)
+    details = operation.fields
     if details.error is not None:
         with redact_host_in_errors(call.context, server.host):
             raise decode_error({"code": details.error_code or Conflict.__name__, "message": details.error, "facts": {}})
@@ -181,7 +182,7 @@ def _begin(
     call: Call,
     server_id: str,
     kind: str,
-    nic: dict[str, Any],
+    nic: NicChange,
     device: PciRequest | None = None,
     check: Callable[[Connection], None] = lambda conn: None,
 ) -> tuple[Server, Operation]:
@@ -190,7 +191,7 @@ def _begin(
         check(conn)
         if kind == "attach" and not nic["port_id"]:
             admit_ports(call, conn, server.project_id, 1)
-        operation = workflows.begin(conn, call.context, server, kind, nic=nic)
+        operation = workflows.begin(conn, call.context, server, kind, storing(nic=nic))
         if device is not None:
             call.services.quotas.reserve_port(conn, server, device, call.context.request_id)
         return server, operation

@@ -27,6 +27,7 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.time_limit import limit_seconds
+from jetbridge.model.workflow import storing
 from jetbridge.steps import gate, waiting, workflows
 
 STOPPED_AFTER_EVACUATION_SINCE = 95
@@ -106,7 +107,13 @@ def evacuate(call: Call, server_id: str, argument: Any) -> Response:
     start_guest = server.vm_state not in (VmState.STOPPED, VmState.RESCUED) and not call.at_least(
         STOPPED_AFTER_EVACUATION_SINCE
     )
-    start(call, server, "evacuate", spec, start_guest=start_guest, needs_shared_storage=body.onSharedStorage)
+    start(
+        call,
+        server,
+        "evacuate",
+        spec,
+        update=storing(start_guest=start_guest, needs_shared_storage=body.onSharedStorage),
+    )
     return Response(status_code=200)
 
 
@@ -164,7 +171,7 @@ def _unshelve(call: Call, server_id: str, body: Unshelve, wait: str | None) -> R
             require_zone(conn, spec.availability_zone, body.host)
         seconds = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings)
     spec = next_spec(call, server, spec, host=_destination(call, server, body.host))
-    return start(call, server, "unshelve", spec, wait_seconds=seconds)
+    return start(call, server, "unshelve", spec, update=storing(wait_seconds=seconds))
 
 
 def _destination(call: Call, server: Server, host: str | None) -> str | None:

@@ -33,6 +33,7 @@ from jetbridge.model.load import reports_load
 from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
+from jetbridge.model.workflow import storing
 from jetbridge.numa.request import guest_topology
 from jetbridge.pci.flavor import flavor_policy
 from jetbridge.placement.host_traits import with_host_traits
@@ -73,7 +74,7 @@ def create_image(call: Call, server_id: str, argument: Any) -> Response:
     snapshots = Snapshots(call.services.settings, call.services.images)
     snapshots.create(call.context, image)
     try:
-        start(call, server, "snapshot", image_id=image.id)
+        start(call, server, "snapshot", update=storing(image_id=image.id))
     except JetbridgeError:
         snapshots.delete(call.context, image.id)
         raise
@@ -119,7 +120,7 @@ def rebuild(call: Call, server_id: str, argument: Any) -> Response:
         changes["keypair"] = requested_keypair(call, body.key_name)
         rebuilt = replace(rebuilt, key_name=body.key_name)
     changes |= rebuild_changes(call, server, image, changes)
-    start(call, server, "rebuild", spec, changes=changes, preserve_ephemeral=body.preserve_ephemeral)
+    start(call, server, "rebuild", spec, update=storing(changes=changes, preserve_ephemeral=body.preserve_ephemeral))
     with call.services.database.read() as conn:
         view = server_views.updated(call, rebuilt, server_views.related_data(call, conn, [rebuilt]))
     view.pop("OS-EXT-SRV-ATTR:user_data", None)

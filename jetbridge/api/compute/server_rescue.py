@@ -34,6 +34,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.rescue import RescueRequest
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.space import GIB
+from jetbridge.model.workflow import storing
 from jetbridge.steps import admission, turns, workflows
 
 SPARE_GB = 2
@@ -57,15 +58,15 @@ def rescue(call: Call, server_id: str, argument: Any) -> Response:
     def write(conn: Connection) -> Operation:
         server, action, _ = admit(call, conn, loaded.uuid, "rescue")
         require_unchanged(server, loaded)
-        details: dict[str, Any] = {"rescue": asdict(request), "start_guest": server.vm_state is VmState.ACTIVE}
+        update = storing(rescue=asdict(request), start_guest=server.vm_state is VmState.ACTIVE)
         if action.claims:
-            details |= {
-                "spec": request_specs.to_json(_claim(call, conn, server, image.min_ram)),
-                "without_gpus": True,
-                "search": to_json(HostSearch(str(action.kind), min_memory_mb=image.min_ram)),
-            }
+            update |= storing(
+                spec=request_specs.to_json(_claim(call, conn, server, image.min_ram)),
+                without_gpus=True,
+                search=to_json(HostSearch(str(action.kind), min_memory_mb=image.min_ram)),
+            )
         servers.update(conn, server.uuid, admin_password=body.adminPass)
-        return workflows.begin(conn, call.context, server, str(action.kind), **details)
+        return workflows.begin(conn, call.context, server, str(action.kind), update)
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
     shown = body.adminPass if call.services.settings.api_enable_instance_password else None
@@ -77,7 +78,7 @@ def unrescue(call: Call, server_id: str, argument: Any) -> Response:
 
     def write(conn: Connection) -> Operation:
         server, action, _ = admit(call, conn, server_id, "unrescue")
-        return workflows.begin(conn, call.context, server, str(action.kind), start_guest=True)
+        return workflows.begin(conn, call.context, server, str(action.kind), storing(start_guest=True))
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
     return Response(status_code=202)

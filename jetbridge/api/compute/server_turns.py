@@ -111,7 +111,7 @@ def check_start(call: Call, server_id: str, name: str, *, stay: bool = False, wa
         if not facts.unfinished:
             server = turn_rules.as_at_start(conn, server)
         seconds = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings)
-        if earlier and wait is not None and earlier.details.get("wait_seconds") != seconds:
+        if earlier and wait is not None and earlier.fields.wait_seconds != seconds:
             raise Conflict(
                 f"Instance {server.uuid} is already being started, with another wait. To change that, first cancel it"
                 f" with `jetbridge queue --cancel {server.uuid}`, which gives up its place."

@@ -23,7 +23,7 @@ from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
-from jetbridge.model.workflow import EXTEND_VOLUME, FETCH_VOLUMES, SETTLE, Details
+from jetbridge.model.workflow import EXTEND_VOLUME, FETCH_VOLUMES, SETTLE, storing
 from jetbridge.steps import workflows
 from jetbridge.volume.slots import data_device
 
@@ -117,7 +117,7 @@ def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, A
         )
         _require_stopped_for_sata(server, device, "attach")
         block_devices.add(conn, server.uuid, [device])
-        return server, device, workflows.begin(conn, call.context, server, "attach-volume", volume=uuid)
+        return server, device, workflows.begin(conn, call.context, server, "attach-volume", storing(volume=uuid))
 
     server, device, operation = call.services.database.write(write)
     run_and_wait(call, operation)
@@ -179,21 +179,23 @@ def _detach(call: Call, server_id: str, volume_id: str, *, only_if_stopped: bool
             raise Invalid(f"Cannot detach a root device volume: server {server_id} boots from volume {volume_id}.")
         server, _, facts = admit(call, conn, server_id, "detach-volume")
         for each in facts.unfinished:
-            if each.details.get("volume") == device.uuid and each.step == FETCH_VOLUMES:
-                details = replace(Details(**each.details), error="The volume was detached meanwhile.", cancelled=True)
+            if each.fields.volume == device.uuid and each.step == FETCH_VOLUMES:
+                details = replace(each.fields, error="The volume was detached meanwhile.", cancelled=True)
                 return workflows.go_to(conn, server, each, details, SETTLE)
-            if each.details.get("volume") == device.uuid:
+            if each.fields.volume == device.uuid:
                 raise Conflict(f"Volume {volume_id} has an unfinished {each.kind} (step {each.step}). Wait for it.")
         if facts.host_is_forced_down and not is_reachable:  # the guest counts as off, until its host returns
             block_devices.save(conn, device.detached(), *BlockDevice.RELEASE_FIELDS)
             servers.update(conn, server.uuid, stale_definition=True)
             servers.set_detached_volumes(conn, server.uuid, [*server.detached_volumes, volume_id])
-            return workflows.begin(conn, call.context, server, "detach-volume", step=SETTLE, volume=device.uuid)
+            return workflows.begin(
+                conn, call.context, server, "detach-volume", storing(volume=device.uuid), step=SETTLE
+            )
         _require_stopped_for_sata(server, device, "detach")
-        return workflows.begin(conn, call.context, server, "detach-volume", volume=device.uuid)
+        return workflows.begin(conn, call.context, server, "detach-volume", storing(volume=device.uuid))
 
     operation = call.services.database.write(write)
-    run_and_wait(call, operation, may_fail=operation.details["cancelled"])
+    run_and_wait(call, operation, may_fail=operation.fields.cancelled)
 
 
 def _answers_though_forced_down(call: Call, server_id: str) -> bool:
@@ -219,7 +221,7 @@ def on_volume_extended(call: Call, server: Server, volume_id: str | None) -> boo
 
     def write(conn: Connection) -> Operation:
         current = servers.get(conn, server.uuid)
-        return workflows.begin(conn, call.context, current, EXTEND_VOLUME, volume=device.uuid, volume_gb=size)
+        return workflows.begin(conn, call.context, current, EXTEND_VOLUME, storing(volume=device.uuid, volume_gb=size))
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)
     return True

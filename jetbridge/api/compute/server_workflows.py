@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Any
 
 from fastapi import Response
 
@@ -24,7 +23,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.share import requested_shares
-from jetbridge.model.workflow import ACTIONS, Action
+from jetbridge.model.workflow import ACTIONS, UNCHANGED, Action, Update, storing
 from jetbridge.network.nics import ResolvedNic
 from jetbridge.numa.request import guest_topology
 from jetbridge.pci.flavor import requests_from_flavor
@@ -40,8 +39,15 @@ def load_for_workflow(call: Call, server_id: str, name: str) -> tuple[Server, Re
         return server, request_specs.get(conn, server.uuid)
 
 
-def start(call: Call, loaded: Server, name: str, spec: RequestSpec | None = None, **details: Any) -> Response:
-    begin(call, loaded, name, spec, **details)
+def start(
+    call: Call,
+    loaded: Server,
+    name: str,
+    spec: RequestSpec | None = None,
+    update: Update = UNCHANGED,
+    step: str | None = None,
+) -> Response:
+    begin(call, loaded, name, spec, update=update, step=step)
     return Response(status_code=202)
 
 
@@ -51,7 +57,8 @@ def begin(
     name: str,
     spec: RequestSpec | None = None,
     check: Callable[[Connection], None] = lambda conn: None,
-    **details: Any,
+    update: Update = UNCHANGED,
+    step: str | None = None,
 ) -> Operation:
     """Queue the named action's workflow. Refuse if the server has changed since ``loaded``, from which ``spec`` was derived.
 
@@ -65,10 +72,10 @@ def begin(
         if spec is not None and ACTIONS[name].claims and _media(spec) != _media(request_specs.get(conn, server.uuid)):
             raise Conflict(f"Instance {server.uuid} got another CD, share or firmware by another request. Retry.")
         admitted = request_specs.to_json(_within_quota(call, conn, server, action, spec)) if spec else {}
-        return workflows.begin(conn, call.context, server, str(action.kind), spec=admitted, **details)
+        return workflows.begin(conn, call.context, server, str(action.kind), update | storing(spec=admitted), step=step)
 
     if spec is not None and ACTIONS[name].claims:
-        check_claim(call, loaded, name, spec, may_wait=bool(details.get("wait_seconds")))
+        check_claim(call, loaded, name, spec, may_wait=bool(update.fields.wait_seconds))
     operation = call.services.database.write(write)
     workflows.announce(call.services.bus, call.context, operation, SOURCE)
     return operation

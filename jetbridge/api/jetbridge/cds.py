@@ -28,7 +28,7 @@ from jetbridge.model.cds import Cds
 from jetbridge.model.image import Image
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.workflow import CHANGE_CD
+from jetbridge.model.workflow import CHANGE_CD, storing
 from jetbridge.steps import workflows
 from jetbridge.views.servers import CdChange, CdDrive, CdList
 
@@ -79,7 +79,7 @@ def _change(call: Call, key: str, change: Callable[[Cds], Cds]) -> CdList:
         require_unchanged(server, loaded)
         if server.host is None:  # the unshelve copies the CDs
             request_specs.save(conn, replace(request_specs.get(conn, server.uuid), cds=wanted))
-        return workflows.begin(conn, call.context, server, CHANGE_CD, cds=request_specs.cds_to_json(wanted))
+        return workflows.begin(conn, call.context, server, CHANGE_CD, storing(cds=request_specs.cds_to_json(wanted)))
 
     run_and_wait(call, call.services.database.write(write))
     return _view(call, loaded.uuid)
@@ -103,7 +103,7 @@ def _change_view(call: Call, conn: Connection, change: Operation) -> CdChange:
     return {
         "finished": change.state not in IN_PROGRESS,
         "error": error,
-        "at_next_start": change.details["at_next_start"],
+        "at_next_start": change.fields.at_next_start,
     }
 
 

@@ -25,6 +25,7 @@ from jetbridge.model.claim import Role
 from jetbridge.model.drain import Move
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.server import Server, VmState
+from jetbridge.model.workflow import storing
 from jetbridge.steps import gate, turns, workflows
 from jetbridge.volume import drain as volume_drain
 
@@ -102,7 +103,7 @@ def cancel(host: str, call: ComputeCall) -> Any:
         drain = latest and operations.lock(conn, latest.id)
         if drain is None or drain.state not in UNFINISHED:
             return None
-        return operations.save(conn, replace(drain, details={**drain.details, "cancelled": True}))
+        return operations.save(conn, drain.updated(storing(cancelled=True)))
 
     if cancelled := call.services.database.write(write):
         workflows.announce(call.services.bus, call.context, cancelled, "api")
@@ -171,7 +172,7 @@ def _own_move(call: Call, server: Server, host: str) -> tuple[bool, str | None]:
         own = turns.host_search_of(conn, server)
         if own is None or mobility.has_drive(conn, server):
             return False, None
-    hosts = own.details["target_host"], own.details["source_host"]
+    hosts = own.fields.target_host, own.fields.source_host
     return True, next((each for each in hosts if each not in (None, host)), None)
 
 
@@ -196,7 +197,7 @@ def _move_view(move: Move) -> dict[str, Any]:
 
 
 def view(conn: Connection, drain: Operation) -> dict[str, Any]:
-    moves = [Move(**each) for each in drain.details["moves"]]
+    moves = [Move(**each) for each in drain.fields.moves]
     moving = servers.get_many(conn, [move.server for move in moves if move.state == "moving"])
     progress: dict[str, int | None] = {uuid: server.progress for uuid, server in moving.items()}
     progress |= {move.server: volume_drain.progress(conn, move) for move in moves if move.is_volume}
@@ -207,9 +208,9 @@ def view(conn: Connection, drain: Operation) -> dict[str, Any]:
 
     return {
         "id": drain.id,
-        "host": drain.details["source_host"],
+        "host": drain.fields.source_host,
         "running": drain.state in UNFINISHED,
-        "cancelled": drain.details["cancelled"],
+        "cancelled": drain.fields.cancelled,
         "started_at": f"{drain.created_at:%Y-%m-%dT%H:%M:%SZ}",
         "servers": [entry(move) for move in moves if not move.is_volume],
         "volumes": [entry(move) for move in moves if move.is_volume],

@@ -30,6 +30,8 @@ from jetbridge.errors import Conflict, NotFound, ProjectShareUsed, ServiceUnavai
 from jetbridge.formats.archive import CHUNK
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server, VmState
+from jetbridge.model.workflow import storing
+from jetbridge.model.workflow.details import ExportState
 from jetbridge.rpc.bus import Payload
 
 EXPORT = "jetbridge:servers:export"
@@ -50,9 +52,11 @@ def create(key: str, body: NewExport, call: ComputeCall) -> Any:
     """Begin to export a server to one file, with its volumes if asked."""
     server, _ = load_for_workflow(call, find_server(call.services, call.context, key).uuid, "export")
     _check_volumes(server, wanted=body.volumes)
-    export = {"volumes": body.volumes, "attached": attached_volumes(call, server)}
+    export: ExportState = {"volumes": body.volumes, "attached": attached_volumes(call, server)}
     return _view(
-        call, server, begin(call, server, "export", check=partial(_require_share, call, server), export=export)
+        call,
+        server,
+        begin(call, server, "export", check=partial(_require_share, call, server), update=storing(export=export)),
     )
 
 
@@ -66,9 +70,9 @@ def show(key: str, export_id: ExportId, call: ComputeCall) -> Any:
 async def download(key: str, export_id: ExportId, call: ComputeCall) -> StreamingResponse:
     """Download a finished export."""
     server, operation = await run_in_threadpool(_find, call, key, export_id)
-    if (size := operation.details["export"].get("size")) is None or operation.reason:
+    if (size := operation.fields.export.get("size")) is None or operation.reason:
         raise Conflict(f"Export {export_id} is not ready. Wait until its state is ready.")
-    request = {"server_uuid": server.uuid, "key": operation.details["uuid"]}
+    request = {"server_uuid": server.uuid, "key": operation.fields.uuid}
     relay = await run_in_threadpool(lambda: connect(call_agent(call, server, "open_export", request)))
     name = quote(f"{server.display_name}.tar", safe="")
     headers = {"Content-Length": str(size), "Content-Disposition": f"attachment; filename*=UTF-8''{name}"}
@@ -155,7 +159,7 @@ def _find(call: Call, key: str, export_id: int) -> tuple[Server, Operation]:
 
 def _view(call: Call, server: Server, operation: Operation) -> dict[str, Any]:
     """Return the view of an export. ``busy`` is true while it blocks other actions on the server."""
-    export, error = operation.details["export"], operation.reason
+    export, error = operation.fields.export, operation.reason
     with call.services.database.read() as conn:
         hidden = hidden_hosts(conn, call.context, [error])
     view = {

@@ -9,7 +9,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass
 from functools import partial
-from typing import Any
 
 import xxhash
 from pydantic import ValidationError
@@ -29,6 +28,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.space import GIB
 from jetbridge.model.upload import IDLE_SECONDS, Receipt, UploadedDisk
+from jetbridge.model.workflow import UNCHANGED, Update, storing
 from jetbridge.rpc.bus import Payload
 from jetbridge.steps import gate
 from jetbridge.volume import hosts
@@ -117,12 +117,12 @@ class HostUpload(Upload):
         imported_images.forget(conn, self._key)
         self.recorded.clear()
 
-    def source_of(self, member: archive.Member) -> dict[str, Any]:
-        return {"upload": {"key": self._key, "host": self._targets[member.name].host}}
+    def source_of(self, member: archive.Member) -> Update:
+        return storing(upload={"key": self._key, "host": self._targets[member.name].host})
 
-    def guest_source(self, manifest: archive.Manifest) -> dict[str, Any]:
+    def guest_source(self, manifest: archive.Manifest) -> Update:
         member = manifest.file("root") or manifest.file("ephemeral")
-        return self.source_of(member) if member else {}
+        return self.source_of(member) if member else UNCHANGED
 
     def discard(self) -> None:
         try:
@@ -184,7 +184,7 @@ class VolumesToHost(HostUpload):
     def keep_image_of(self, conn: Connection, server: Server) -> None:
         self._own_disks.keep_image_of(conn, server)
 
-    def guest_source(self, manifest: archive.Manifest) -> dict[str, Any]:
+    def guest_source(self, manifest: archive.Manifest) -> Update:
         return self._own_disks.guest_source(manifest)
 
     def discard(self) -> None:

@@ -33,6 +33,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.recovery import Review, review_folder, review_volume
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, VmState
+from jetbridge.model.workflow import storing
 from jetbridge.network import recovered
 from jetbridge.network.nics import ResolvedNic, nic_of
 from jetbridge.steps import admission, noted_changes, workflows
@@ -174,14 +175,16 @@ def _start(
             call.context,
             stored,
             "recovery",
-            spec=request_specs.to_json(spec),
-            start_guest=was_running or (disk.guest is None and stored.host is None),
-            disk_host=disk.host,
-            disk_folder=disk.id if disk.host else None,
-            disk_owner=disk.server,
-            image_id=None if disk.host else disk.id,
-            keep_image=disk.kind is DiskKind.IMAGE,
-            disk_left_behind=stored.host is not None,  # until its host reports that there is no such disk
+            storing(
+                spec=request_specs.to_json(spec),
+                start_guest=was_running or (disk.guest is None and stored.host is None),
+                disk_host=disk.host,
+                disk_folder=disk.id if disk.host else None,
+                disk_owner=disk.server,
+                image_id=None if disk.host else disk.id,
+                keep_image=disk.kind is DiskKind.IMAGE,
+                disk_left_behind=stored.host is not None,  # until its host reports that there is no such disk
+            ),
         )
         admission.reserve_quota(conn, call.services.quotas, call.context, stored, action.needs.quota, spec)
         return operation
@@ -195,7 +198,7 @@ def _describes(disk: UnusedDisk, server: Server) -> bool:
 
 def require_idle(conn: Connection, disk: UnusedDisk) -> None:
     for each in operations.unfinished(conn):
-        if disk.id in (each.details.get("disk_folder"), each.details.get("image_id")):
+        if disk.id in (each.fields.disk_folder, each.fields.image_id):
             raise Conflict(f"Disk {disk.id} is being recovered into server {each.instance_uuid}. Wait for that.")
 
 

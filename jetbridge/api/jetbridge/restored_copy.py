@@ -94,7 +94,7 @@ class Copy:
                 upload.receive(reader)
                 volumes = self._create_volumes(undo)
                 source = upload.guest_source(self.plan.manifest)
-                draft = self._store(volumes, has_images="upload" not in source)
+                draft = self._store(volumes, has_images=source.fields.upload is None)
                 undo.callback(_try_to, partial(self._delete, draft.server.uuid))
                 restored_disks.recover(self.call, draft, source, upload)
                 undo.pop_all()

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
-from typing import Any
 
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
@@ -18,16 +16,17 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid
 from jetbridge.model.guest_warning import UNDEFINED
 from jetbridge.model.operation import UNFINISHED, Operation
+from jetbridge.model.workflow import Update, storing
 from jetbridge.steps import admission, workflows
 
 
-def recover(call: Call, draft: Draft, source: Mapping[str, Any], upload: Upload) -> None:
+def recover(call: Call, draft: Draft, source: Update, upload: Upload) -> None:
     """Recover a stored server from the disks that ``source`` names. It comes back released."""
     database, down_time = call.services.database, call.services.settings.service_down_time
     uuid = draft.server.uuid
     with database.read() as conn:
         server = servers.get(conn, uuid)
-    spec, firmware_key = restored_servers.fitting(call, replace(draft, server=server)), source.get("image_id") or uuid
+    spec, firmware_key = restored_servers.fitting(call, replace(draft, server=server)), source.fields.image_id or uuid
 
     def write(conn: Connection) -> Operation:
         present = servers.get(conn, uuid)
@@ -36,16 +35,12 @@ def recover(call: Call, draft: Draft, source: Mapping[str, Any], upload: Upload)
         admission.require(conn, admission.delegate_of(call.context), present, "recovery", down_time)
         shelved_firmware.save(conn, firmware_key, uuid, upload.firmware)
         upload.hand_over(conn)
-        return workflows.begin(
-            conn,
-            call.context,
-            present,
-            "recovery",
+        update = storing(
             spec=request_specs.to_json(spec),
             start_guest=False,
             disk_left_behind=server.host is not None,  # until its host reports that there is no such disk
-            **source,
         )
+        return workflows.begin(conn, call.context, present, "recovery", update | source)
 
     try:
         run(call, upload, database.write(write))

@@ -46,6 +46,7 @@ from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.volume import VolumeStatus
+from jetbridge.model.workflow import Update
 from jetbridge.steps import gate, restores, workflows
 from jetbridge.volume import hosts
 
@@ -271,7 +272,7 @@ def _require_missing(call: Call, wanted: _Wanted) -> Server | None:
 
 
 def _begin_volume(
-    call: Call, wanted: LocalVolume, source: Mapping[str, Any], system: archive.Manifest | None, conn: Connection
+    call: Call, wanted: LocalVolume, source: Update, system: archive.Manifest | None, conn: Connection
 ) -> Operation:
     """Queue the creation of a volume's file, with the host and size of ``wanted``. ``system`` describes a boot volume."""
     host, volume = str(wanted.host), volumes.find(conn, wanted.id)
@@ -298,7 +299,7 @@ def _begin_volume(
         with hosts.admitting(conn, host, volume.size_gb):
             volumes.save(conn, replace(volume, host=host, folder_id=None))
         block_devices.record_host(conn, volume.id, host)
-    return workflows.begin_on_host(conn, call.context, volume.id, "volume-create", host, **source)
+    return workflows.begin_on_host(conn, call.context, volume.id, "volume-create", host, source)
 
 
 def _end_unconfirmed_move(uuid: str, conn: Connection) -> Operation | None:

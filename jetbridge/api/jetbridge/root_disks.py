@@ -28,7 +28,7 @@ from jetbridge.errors import Invalid
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import with_root_disk
 from jetbridge.model.operation import IN_PROGRESS, Operation
-from jetbridge.model.workflow import GROW_DISK
+from jetbridge.model.workflow import GROW_DISK, storing
 from jetbridge.quota import disk_growth
 from jetbridge.steps import gate, workflows
 from jetbridge.views.servers import RootDiskGrowth, RootDiskResult, RootDiskView
@@ -80,7 +80,7 @@ def grow(key: str, body: NewSize, call: ComputeCall) -> RootDiskGrowth:
         gate.require_request(conn, services.quotas, server, spec)
         request_specs.save(conn, spec)
         servers.set_flavor(conn, server.uuid, flavor)
-        return workflows.begin(conn, call.context, server, GROW_DISK, root_gb=body.size_gb)
+        return workflows.begin(conn, call.context, server, GROW_DISK, storing(root_gb=body.size_gb))
 
     moved = with_root_disk(next_spec(call, loaded, held), body.size_gb) if loaded.is_released else held
     queued = disk_space.in_place_or_elsewhere(
@@ -91,7 +91,7 @@ def grow(key: str, body: NewSize, call: ComputeCall) -> RootDiskGrowth:
         write,
         may_move=loaded.is_released,
         check_quota=check_quota,
-        root_gb=body.size_gb,
+        update=storing(root_gb=body.size_gb),
     )
     operation = run_and_wait(call, queued)
     return {"root_disk": _view(flavor), "finished": operation.state not in IN_PROGRESS}

@@ -74,7 +74,7 @@ def latest(services: ApiServices, context: RequestContext, disks: list[UnusedDis
 
 
 def retained(conn: Connection, host: str | None) -> list[UnusedDisk]:
-    in_use = {each.details.get("target") for each in operations.unfinished(conn)}  # the spare folder of a rebuild
+    in_use = {each.fields.target for each in operations.unfinished(conn)}  # the spare folder of a rebuild
     return [
         UnusedDisk(
             claim.server.folder,

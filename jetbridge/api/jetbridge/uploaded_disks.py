@@ -11,7 +11,7 @@ from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import partial
-from typing import Any, TypeVar
+from typing import TypeVar
 
 import anyio
 from fastapi import Request
@@ -28,6 +28,7 @@ from jetbridge.image import fields
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.model.image import Image
 from jetbridge.model.server import Server
+from jetbridge.model.workflow import Update, storing
 
 logger = logging.getLogger(__name__)
 
@@ -94,11 +95,11 @@ class Upload(ABC):
         """If the server's image is one of the disks, leave it to that server, so that ``discard`` spares it."""
 
     @abstractmethod
-    def source_of(self, member: archive.Member) -> dict[str, Any]:
+    def source_of(self, member: archive.Member) -> Update:
         """Return the details with which an operation finds a volume's data."""
 
     @abstractmethod
-    def guest_source(self, manifest: archive.Manifest) -> dict[str, Any]:
+    def guest_source(self, manifest: archive.Manifest) -> Update:
         """Return the details with which a recovery finds a server's own disks."""
 
     @abstractmethod
@@ -138,14 +139,14 @@ class ImageUpload(Upload):
             imported_images.renew(conn, own, server.uuid)
             self.recorded = [each for each in self.recorded if each not in own]
 
-    def source_of(self, member: archive.Member) -> dict[str, Any]:
-        return {"image_id": self._images[member.name].id}
+    def source_of(self, member: archive.Member) -> Update:
+        return storing(image_id=self._images[member.name].id)
 
-    def guest_source(self, manifest: archive.Manifest) -> dict[str, Any]:
+    def guest_source(self, manifest: archive.Manifest) -> Update:
         own = (each for each in manifest.files if each.role in ("base", "root", "ephemeral"))
-        ids = {each.role: self._images[each.name].id for each in own}
+        ids: dict[str, str] = {each.role: self._images[each.name].id for each in own}
         base = ids.pop("base", None) or ids.pop("root", None)
-        return {"image_id": base, "keep_image": True, "imported": ids}
+        return storing(image_id=base, keep_image=True, imported=ids)
 
     def discard(self) -> None:
         for image_id in self.recorded:

@@ -78,7 +78,8 @@ def checked_name(name: str | None) -> str | None:
 def fill(call: Call, upload: Upload, member: archive.Member, new: NewVolume) -> Volume:
     """Create a volume from an uploaded file, and wait for its data. Raises ``Conflict``, and then leaves no volume."""
     volumes = call.services.volumes
-    key = volumes.create(call.context, replace(new, **upload.source_of(member))).id
+    source = upload.source_of(member).fields
+    key = volumes.create(call.context, replace(new, image_id=source.image_id, upload=source.upload)).id
     upload.wait(lambda: volumes.get(call.context, key).status not in (VolumeStatus.CREATING, "downloading"))
     if (volume := volumes.get(call.context, key)).status != VolumeStatus.AVAILABLE:
         volumes.delete(call.context, key)

@@ -28,7 +28,7 @@ from jetbridge.errors import (
 from jetbridge.model.claim import Claim
 from jetbridge.model.server import Server
 from jetbridge.model.verdict import Selection
-from jetbridge.model.workflow import BuildFailure
+from jetbridge.model.workflow import BuildFailure, storing
 from jetbridge.steps.runner import Interrupted, Job
 
 logger = logging.getLogger(__name__)
@@ -70,7 +70,7 @@ def prepare(host: AgentHost, job: Job) -> None:
             domain.make_config_drive(host, context, replace(build_claim, server=server))
         with job.part("define"):
             domain.define_domain(host, context, replace(build_claim, server=server), drivers)
-    job.notes["may_run"] = True
+    job.notes |= storing(may_run=True)
 
 
 def start(host: AgentHost, job: Job) -> None:
@@ -119,21 +119,21 @@ def roll_back(host: AgentHost, job: Job, refresh_host: RefreshHost) -> None:
     if build_claim is not None:
         try:
             if _guest_ran_since_backup(host, job.server):
-                job.notes.update(failure="aborted", error=RAN_SINCE_BACKUP)
+                job.notes |= storing(failure="aborted", error=RAN_SINCE_BACKUP)
                 return
             if details.may_run:
                 ownership.destroy_domain(host, job.context, uuid)
         except JetbridgeError as error:
             # On another host, the server might run twice. Deleting it retries the removal.
             reason = f"{details.error}. Its guest can't be stopped or removed, and keeps its resources: {error.message}"
-            job.notes.update(failure="aborted", error=reason)
+            job.notes |= storing(failure="aborted", error=reason)
             return
         _undo(host, job, build_claim)
     outdated = details.error_code == PlacementOutdated.__name__ and refresh_excludes_selection(
         host, job.context, uuid, Selection.from_message(details.selection), refresh_host
     )
     if outdated:
-        job.notes["failure"] = "claim_lost"  # the next choice will be another device
+        job.notes |= storing(failure="claim_lost")  # the next choice will be another device
 
 
 def _undo(host: AgentHost, job: Job, build_claim: Claim) -> None:
@@ -170,7 +170,7 @@ def _classifying_failure(host: AgentHost, job: Job, *, check_unused: bool) -> It
     except Interrupted:
         raise
     except Exception as error:
-        job.notes["failure"] = _failure_kind(error, resumed=job.resumed)
+        job.notes |= storing(failure=_failure_kind(error, resumed=job.resumed))
         raise
 
 

@@ -21,7 +21,8 @@ from jetbridge.model.image_use import BOOT_FILES
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.share import requested_shares
-from jetbridge.model.workflow import END
+from jetbridge.model.workflow import END, storing
+from jetbridge.model.workflow.details import ExportState
 from jetbridge.rpc import payloads, replies
 from jetbridge.steps import export_manifest
 from jetbridge.steps.admission import overdue
@@ -62,12 +63,12 @@ def send(host: AgentHost, job: Job) -> None:
     with ExitStack() as undo:
         undo.callback(exports.withdraw, key)
         record_progress(0)  # raises if the process is stopping, because the offer ends with it
-        offered = {**job.details.export, "size": size, "left_out": list(request.manifest.left_out)}
+        offered: ExportState = {**job.details.export, "size": size, "left_out": list(request.manifest.left_out)}
         if request.domain is None:
             job.commit(export=offered)
             exports.wait(key, progress)
         else:  # a later step could run after a restart, and would report success for an archive that is gone
-            host.database.write(partial(job.complete, following=END, export=offered))
+            host.database.write(partial(job.complete, following=END, update=storing(export=offered)))
             undo.pop_all()
 
 

@@ -40,6 +40,7 @@ from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import NetworkRequest, Server
 from jetbridge.model.timeouts import pinning_seconds
+from jetbridge.model.workflow import storing
 from jetbridge.network.embedded import mac_address
 from jetbridge.network.nics import NicRequest, check_mac, choose, nic_of, request_of
 from jetbridge.pci.device import PciDevice
@@ -154,7 +155,9 @@ def claim_port(host: AgentHost, job: Job) -> None:
         (row,) = interfaces.add(tx.conn, server.uuid, [nic], now=host.now())
         if request is not None:
             assignment.claim_one_more(host, tx, claim, request)
-        job.complete(tx.conn, nic={"id": row.id, "pci_requests": requests_to_text([request] if request else [])})
+        job.complete(
+            tx.conn, storing(nic={"id": row.id, "pci_requests": requests_to_text([request] if request else [])})
+        )
 
     with _as_attach_error(server):
         store.taking_devices(host, job.context, job.operation.kind, claim, write)

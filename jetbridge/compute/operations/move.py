@@ -21,6 +21,7 @@ from jetbridge.model.disk import revert_advice
 from jetbridge.model.firmware import for_recreated_disk, in_effect, recorded, with_firmware
 from jetbridge.model.host_platform import platform_of
 from jetbridge.model.verdict import Selection
+from jetbridge.model.workflow import storing
 from jetbridge.model.workflow.released import DEFINE_GUEST
 from jetbridge.steps.runner import Job
 
@@ -53,7 +54,7 @@ def reserve(host: AgentHost, job: Job) -> None:
 
 
 def _record_claim(host: AgentHost, job: Job, conn: Connection, fit: Fit) -> None:
-    job.save(conn, shared=fit.shared)
+    job.save(conn, storing(shared=fit.shared))
     volume_moves.reserve(host, job, conn)
 
 
@@ -174,7 +175,7 @@ def _make_current(
         shared = dict(job.details.shared)
         if leaving is not None and entering.overlaps:
             claims.exchange(host, tx, leaving, entering, shared)
-        job.save(tx.conn, shared=shared)
+        job.save(tx.conn, storing(shared=shared))
         claim_rows.switch(tx.conn, leaving, entering)
         in_transaction(tx.conn)
 

@@ -26,6 +26,7 @@ from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
+from jetbridge.model.workflow import storing
 from jetbridge.steps import evictions, turns, workflows
 from jetbridge.steps.runner import Job
 from jetbridge.virt.connection import DomainInfo
@@ -191,7 +192,8 @@ def _recording_domain_state(host: AgentHost, job: Job) -> Iterator[Claim]:
     try:
         yield job.current or store.current_claim(host, job.server.uuid)
     except JetbridgeError as error:
-        job.notes["fault_code"], mismatch = error.http_status, isinstance(error, DeviceIdentityMismatch)
+        job.notes |= storing(fault_code=error.http_status)
+        mismatch = isinstance(error, DeviceIdentityMismatch)
         raise
     finally:
         with suppress(HypervisorError):  # reconciliation records the state when libvirt is back

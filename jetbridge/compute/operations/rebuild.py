@@ -14,6 +14,7 @@ from jetbridge.db import claims, compute_nodes, request_specs, server_labels, se
 from jetbridge.db.connection import Connection
 from jetbridge.model.claim import Role
 from jetbridge.model.login_offer import LoginOffer
+from jetbridge.model.workflow import storing
 from jetbridge.steps.runner import Job
 from jetbridge.virt.storage import EPHEMERAL_DISK, TPM_SAVED
 
@@ -72,7 +73,7 @@ def _swap(job: Job) -> None:
             "login_offer": server.login_offer and server.login_offer.to_json(),
         }
         previous_values = {name: stored[name] if name in stored else getattr(server, name) for name in changes}
-        job.save(conn, changes=previous_values, swapped=not job.details.swapped)
+        job.save(conn, storing(changes=previous_values, swapped=not job.details.swapped))
         if "keypair" in changes:
             servers.set_keypair(conn, server.uuid, changes.pop("keypair"))
         if "login_offer" in changes:

@@ -20,6 +20,7 @@ from jetbridge.model.eviction import CAUSES
 from jetbridge.model.login_offer import CLOUD_INIT_FINISHED, next_offer
 from jetbridge.model.rescue import RescueRequest
 from jetbridge.model.server import PowerState, VmState
+from jetbridge.model.workflow import storing
 from jetbridge.steps.admission import overdue
 from jetbridge.steps.runner import Interrupted, Job
 from jetbridge.virt.guest.rescue import missing_disks, rescue_xml
@@ -112,7 +113,7 @@ def _wait_for_boot(host: AgentHost, job: Job) -> None:
         with host.database.read() as conn:
             eviction = overdue(conn, servers.get(conn, job.server.uuid, deleted_too=True), host.now())
         if eviction is not None:
-            job.notes["start_guest"] = False
+            job.notes |= storing(start_guest=False)
             raise Conflict(f"The server {CAUSES[eviction]}. Rescue it again once it has given back its devices")
 
 

@@ -25,7 +25,7 @@ from jetbridge.model import states
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.volume_copy import CopyRole, VolumeCopy
-from jetbridge.model.workflow import Subject
+from jetbridge.model.workflow import Subject, storing
 from jetbridge.steps import workflows
 from jetbridge.steps.runner import Interrupted, Job
 from jetbridge.virt.storage import Progress, Relay, Remote
@@ -248,7 +248,9 @@ def bring_back(host: AgentHost, job: Job) -> None:
         if job.details.action != states.REVERT.name or job.details.error is not None or not _are_away(host, job):
             raise
         reason = f"The revert was given up, because the server's volumes could not return: {error_text(error)}"
-        host.database.write(partial(job.complete, following="spawn", error=reason, error_code=error.code))
+        host.database.write(
+            partial(job.complete, following="spawn", update=storing(error=reason, error_code=error.code))
+        )
 
 
 def recall(host: AgentHost, job: Job) -> None:

@@ -98,7 +98,7 @@ def grow(host: AgentHost, job: Job) -> None:
         # Events can arrive out of order, and an older agent would shrink the volume to an earlier event's size.
         with host.database.read() as conn:
             known = operations.of_server(conn, job.server.uuid)
-        size_gb = max(each.details.get("volume_gb", 0) for each in known if each.details.get("volume") == device.uuid)
+        size_gb = max(each.fields.volume_gb for each in known if each.fields.volume == device.uuid)
         with host.hypervisor_span(job.context, "resize_volume", job.server.uuid, domain=info.name):
             host.connection.resize_volume(info.name, str(device.volume_id), size_gb * GIB)
 

@@ -17,7 +17,7 @@ from jetbridge.model import states
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.verdict import Selection
-from jetbridge.model.workflow import FAIL, FOLLOW, SELECT_HOST, Details, is_deleting
+from jetbridge.model.workflow import FAIL, FOLLOW, SELECT_HOST, Update, is_deleting, storing
 from jetbridge.placement.client import PlacementClient
 from jetbridge.steps import waiting, workflows
 from jetbridge.steps.runner import Job
@@ -40,7 +40,8 @@ class BuildSteps:
 
     def select_host(self, job: Job) -> None:
         """Select a host for this build and its followers (the other builds of the same request), or reschedule it."""
-        failure, job.notes["error"] = job.details.error, None  # any error below includes it
+        failure = job.details.error
+        job.notes |= storing(error=None)  # any error below includes it
         excluded = self._hosts_to_exclude(job, str(failure)) if job.details.target_host else job.details.failed_hosts
         group = [job.server]
         if job.details.followers:
@@ -58,7 +59,8 @@ class BuildSteps:
         def write(conn: Connection) -> list[Operation]:
             followers = [self._release_follower(conn, job, *each, selections) for each in _followers(conn, job)]
             if job.server.uuid in selections:
-                job.complete(conn, **_assign(conn, job, job.server, selections[job.server.uuid]), followers=[])
+                assigned = _assign(conn, job, job.server, selections[job.server.uuid])
+                job.complete(conn, assigned | storing(followers=[]))
             return followers
 
         for operation in job.database.write(write):
@@ -74,19 +76,19 @@ class BuildSteps:
 
         def write(conn: Connection) -> list[Operation]:
             found = _followers(conn, job)
-            return [workflows.go_to(conn, server, each, Details(**each.details), SELECT_HOST) for server, each in found]
+            return [workflows.go_to(conn, server, each, each.fields, SELECT_HOST) for server, each in found]
 
         for operation in job.database.write(write) if job.details.followers else ():
             job.runner.send(job.context, operation)
-        waiting.enter_queue(job, failure=None, followers=[])
+        waiting.enter_queue(job, storing(failure=None, followers=[]))
 
     def _release_follower(
         self, conn: Connection, job: Job, server: Server, operation: Operation, selections: dict[str, Any]
     ) -> Operation:
-        details = Details(**operation.details)
+        details = operation.fields
         if server.uuid not in selections:
             return workflows.go_to(conn, server, operation, replace(details, error=workflows.DELETED), FAIL)
-        details = replace(details, **_assign(conn, job, server, selections[server.uuid]))
+        details = _assign(conn, job, server, selections[server.uuid]).applied_to(details)
         return workflows.go_to(conn, server, operation, details, workflows.step_of(operation).then)
 
     def _hosts_to_exclude(self, job: Job, reason: str) -> list[str]:
@@ -104,7 +106,8 @@ class BuildSteps:
         # A lost claim means that another server made progress. No host failed, so it does not count as an attempt.
         if details.failure == "claim_lost" and details.attempts < MAX_LOST_CLAIMS:
             return details.failed_hosts
-        failed = job.notes["failed_hosts"] = [*details.failed_hosts, str(details.target_host)]
+        failed = [*details.failed_hosts, str(details.target_host)]
+        job.notes |= storing(failed_hosts=failed)
         fields = {"request_id": job.context.request_id, "server": uuid}
         logger.info("Server %s failed on host %s (attempt %d)", uuid, failed[-1], len(failed), extra=fields)
         if len(failed) >= self.settings.max_attempts:
@@ -116,7 +119,7 @@ class BuildSteps:
         try:
             reply = job.runner.bus.call(job.context, "scheduler", "select_destinations", request, source=SOURCE)
         except JetbridgeError as error:
-            job.notes["error_code"] = None
+            job.notes |= storing(error_code=None)
             if (
                 waiting.must_wait(job, error)
                 or failure is None
@@ -161,9 +164,9 @@ class BuildSteps:
                 delete_allocation(job.database, self.placement, job.context, server.uuid, from_own_build=True)
 
         def write(conn: Connection) -> list[Operation]:
-            cause = {"error": details.error, "error_code": details.error_code}
+            cause = storing(error=details.error, error_code=details.error_code)
             return [
-                workflows.go_to(conn, follower, operation, Details(**{**operation.details, **cause}), FAIL)
+                workflows.go_to(conn, follower, operation, cause.applied_to(operation.fields), FAIL)
                 for follower, operation in _followers(conn, job)
             ]
 
@@ -186,13 +189,13 @@ def _needs_host(server: Server) -> bool:
     return server.vm_state is VmState.BUILDING and not is_deleting(server)
 
 
-def _assign(conn: Connection, job: Job, server: Server, selection: dict[str, Any]) -> dict[str, Any]:
+def _assign(conn: Connection, job: Job, server: Server, selection: dict[str, Any]) -> Update:
     """Record the server's host in its action, and return the changes to the details of its build."""
     request_id = job.context.request_id
     actions.finish_events(conn, server.uuid, request_id)
     actions.start_event(conn, server.uuid, request_id, HOST_EVENT, host=selection["host"])
-    cleared: dict[str, Any] = {"failure": None, "error_code": None, "suspects": [], "may_run": False}
-    return {"selection": selection, "target_host": selection["host"], "attempts": job.details.attempts + 1, **cleared}
+    cleared = storing(failure=None, error_code=None, suspects=[], may_run=False)
+    return cleared | storing(selection=selection, target_host=selection["host"], attempts=job.details.attempts + 1)
 
 
 def _combined_error(failure: str, error: JetbridgeError) -> JetbridgeError:

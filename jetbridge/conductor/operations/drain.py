@@ -21,7 +21,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.drain import Move
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
-from jetbridge.model.workflow import Details
+from jetbridge.model.workflow import Details, storing
 from jetbridge.steps import admission, gate, turns, workflows
 from jetbridge.steps.runner import Job
 from jetbridge.steps.waiting import waits_in_queue
@@ -36,11 +36,13 @@ def move_servers(settings: Settings, job: Job) -> None:
 
     def write(conn: Connection) -> Operation | None:
         _, stored = job.check(conn)  # locks the drain, so a cancellation comes before or after the start of a move
-        details, hosts_up = Details(**stored.details), services.live_hosts(conn, utcnow(), job.runner.service_down_time)
+        details, hosts_up = stored.fields, services.live_hosts(conn, utcnow(), job.runner.service_down_time)
         moves = [Move(**each) for each in details.moves]
         queued = _Drain(conn, context, stored.id, details, hosts_up, settings).advance(moves)
         job.complete(
-            conn, again=any(move.state in ACTIVE_MOVE_STATES for move in moves), moves=[vars(move) for move in moves]
+            conn,
+            storing(moves=[vars(move) for move in moves]),
+            again=any(move.state in ACTIVE_MOVE_STATES for move in moves),
         )
         return queued
 
@@ -95,7 +97,10 @@ class _Drain:
         admission.require(
             self.conn, admission.delegate_of(self.context), server, "migrate", self.settings.service_down_time
         )
-        queued = workflows.begin(self.conn, self.context, server, "migration", spec=move.spec, parent=self.operation_id)
+        assert move.spec is not None  # only a volume and a blocked server have none
+        queued = workflows.begin(
+            self.conn, self.context, server, "migration", storing(spec=move.spec, parent=self.operation_id)
+        )
         move.state, move.migration, move.spec = "moving", queued.id, None
         return queued
 
@@ -106,9 +111,9 @@ class _Drain:
         if not self._has_claim_here(server):
             move.state, move.reason = ("skipped", "it was deleted") if server.deleted else ("moved", None)
             return None
-        awaits_hand_over = waits_in_queue(own) and own.details["target_host"] is not None  # it has moved already
+        awaits_hand_over = waits_in_queue(own) and own.fields.target_host is not None  # it has moved already
         if own.state in IN_PROGRESS or awaits_hand_over:
-            operations.save(self.conn, replace(own, details={**own.details, "parent": self.operation_id}))
+            operations.save(self.conn, own.updated(storing(parent=self.operation_id)))
             return None
         if not waits_in_queue(own):
             if move.spec is None:

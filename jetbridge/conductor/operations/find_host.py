@@ -10,7 +10,6 @@ from __future__ import annotations
 import logging
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any
 
 from jetbridge import errors
 from jetbridge.conductor.operations.build import MAX_LOST_CLAIMS
@@ -20,12 +19,11 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.jsonform import from_json, to_json
 from jetbridge.model import small_size, states
-from jetbridge.model.context import RequestContext
 from jetbridge.model.host_search import HostFailure, HostSearch
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server
-from jetbridge.model.workflow import DECISIONS, MOVE_EVENT, WORKFLOWS, Details
+from jetbridge.model.workflow import DECISIONS, MOVE_EVENT, UNCHANGED, WORKFLOWS, Details, Update, storing
 from jetbridge.model.workflow.common import FIND_HOST
 from jetbridge.model.workflow.released import CLAIM_DISK_SPACE
 from jetbridge.pci.start_failures import MAX_ERROR_LENGTH, FailedStart
@@ -55,7 +53,7 @@ class FindHostSteps:
 
         def write(conn: Connection) -> None:
             spec = request_specs.to_json(self._request(conn, job.server, details, search))
-            job.complete(conn, search=to_json(search), spec=spec, failed_hosts=excluded, target_host=None)
+            job.complete(conn, storing(search=to_json(search), spec=spec, failed_hosts=excluded, target_host=None))
 
         job.database.write(write)
 
@@ -86,13 +84,13 @@ class FindHostSteps:
 
         def write(conn: Connection) -> None:
             _, stored = job.check(conn)
-            is_withdrawn = stored.details.get("cancelled") or details.error_code in _FINAL_ERRORS
+            is_withdrawn = stored.fields.cancelled or details.error_code in _FINAL_ERRORS
             # A start that has left its server with resources cannot begin again. Nor can a confirmation or a revert.
             can_repeat = server.is_released if job.workflow.moves_released else details.action not in DECISIONS
             may_go_on = can_repeat and not is_withdrawn
             if may_go_on and search.drain is not None:
                 resumed = to_json(replace(search, drain=None, drain_error=details.error))
-                _begin_attempt(conn, job, search.goal, search=resumed, error=None, error_code=None, attempts=0)
+                _begin_attempt(conn, job, search.goal, storing(search=resumed, error=None, error_code=None, attempts=0))
             elif may_go_on and details.error is None and details.rescue:  # it has only moved so far
                 _begin_attempt(conn, job, search.goal)
             elif may_go_on and details.error is not None and self._may_try_again(conn, job, search):
@@ -133,10 +131,10 @@ class FindHostSteps:
         for each in outdated:
             resume = partial(waiting.resume, server_uuid=each.instance_uuid, operation_id=each.id)
             if operation := runner.database.write(resume):
-                runner.send(RequestContext.from_message(operation.details["context"]), operation)
+                runner.send(operation.fields.caller, operation)
 
     def _is_outdated(self, conn: Connection, operation: Operation) -> bool:
-        details, search = Details(**operation.details), turns.search_of(operation)
+        details, search = operation.fields, turns.search_of(operation)
         if details.target_host is not None:  # it has moved there, and the queue decides how long it waits
             return False
         if search.expired(utcnow()):
@@ -146,21 +144,21 @@ class FindHostSteps:
         return turns.why_stay(conn, servers.get(conn, operation.instance_uuid, deleted_too=True), self.settings) is None
 
 
-def _begin_attempt(conn: Connection, job: Job, kind: str, **changes: Any) -> None:
+def _begin_attempt(conn: Connection, job: Job, kind: str, update: Update = UNCHANGED) -> None:
     """Continue as ``kind`` from the server's present host, without what the last attempt has left in the details."""
     servers.update(conn, job.server.uuid, progress=0)
-    fresh: dict[str, Any] = {
-        "source": job.current.uuid if job.current else None,
-        "source_host": job.server.host,
-        "target": None,
-        "released_host": None,
-        "allocations": {},
-        "shared": {},
-        "layout": "",
-        "waited": False,
-        "disk_left_behind": False,
-    }
-    job.continue_as(conn, kind, FIND_HOST, **fresh, **changes)
+    fresh = storing(
+        source=job.current.uuid if job.current else None,
+        source_host=job.server.host,
+        target=None,
+        released_host=None,
+        allocations={},
+        shared={},
+        layout="",
+        waited=False,
+        disk_left_behind=False,
+    )
+    job.continue_as(conn, kind, fresh | update, step=FIND_HOST)
 
 
 def _note_retry(conn: Connection, job: Job) -> None:

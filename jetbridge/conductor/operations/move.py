@@ -17,7 +17,14 @@ from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
 from jetbridge.model.claim import Role
 from jetbridge.model.needs import Quota
-from jetbridge.model.workflow import CONFINED_BY_QUOTA, Allocation, ImageRole, is_deleting, surplus
+from jetbridge.model.workflow import (
+    CONFINED_BY_QUOTA,
+    Allocation,
+    ImageRole,
+    is_deleting,
+    storing,
+    surplus,
+)
 from jetbridge.placement.client import PlacementClient
 from jetbridge.steps import waiting
 from jetbridge.steps.runner import Job
@@ -59,7 +66,7 @@ class MoveSteps:
             chosen = job.runner.bus.call(job.context, "scheduler", "select_move", request, source=SOURCE)
         except JetbridgeError as error:
             if waiting.must_wait(job, error):
-                waiting.enter_queue(job, attempts=details.attempts)
+                waiting.enter_queue(job, storing(attempts=details.attempts))
                 return
             is_confined = job.workflow.needs.quota is Quota.SECOND_HOST_OR_STAY and details.spec["force_hosts"]
             if not isinstance(error, NoValidHost) or not is_confined:

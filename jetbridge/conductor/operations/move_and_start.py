@@ -27,7 +27,6 @@ from jetbridge.db import (
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError, NoValidHost, PlacementConflict, ServiceUnavailable
 from jetbridge.model.claim import Role
-from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import reduced_like
 from jetbridge.model.mobility import may_copy
 from jetbridge.model.operation import Operation
@@ -41,6 +40,7 @@ from jetbridge.model.workflow import (
     MOVE_EVENT,
     Allocation,
     is_deleting,
+    storing,
 )
 from jetbridge.model.workflow.released import MOVE_RELEASED
 from jetbridge.placement.client import PlacementClient
@@ -76,10 +76,12 @@ class MoveAndStartSteps:
             job.continue_as(
                 conn,
                 MOVE_AND_START if search.goal == CLAIM_AND_START and not search.drain else MOVE_RELEASED,
-                spec=request_specs.to_json(spec),
-                allocations={**details.allocations, target: allocation},
-                has_token=False,  # it would not outlive the copy
-                waited=False,
+                storing(
+                    spec=request_specs.to_json(spec),
+                    allocations={**details.allocations, target: allocation},
+                    has_token=False,  # it would not outlive the copy
+                    waited=False,
+                ),
             )
             if chosen.footprint is not Footprint.DISKS_ONLY:  # the target claim will not hold what the queue promised
                 queue.set_claim(conn, server.uuid, details.uuid)
@@ -128,7 +130,7 @@ class MoveAndStartSteps:
             chosen = job.runner.bus.call(job.context, "scheduler", "select_move", request, source=SOURCE)
         except JetbridgeError as error:
             if waiting.must_wait(job, error):
-                waiting.enter_queue(job, target_host=host)
+                waiting.enter_queue(job, storing(target_host=host))
             elif isinstance(error, ServiceUnavailable):  # an outage of the scheduler must not waste the copy
                 job.database.write(partial(job.complete, again=True))
             else:
@@ -176,11 +178,11 @@ def wake_copies(runner: Runner) -> None:
     """Let the operations that wait for their turn to copy check again. The periodic pass does so too."""
     for operation in runner.pending():
         if operation.step == AWAIT_COPY:
-            runner.send(RequestContext.from_message(operation.details["context"]), operation)
+            runner.send(operation.fields.caller, operation)
 
 
 def _hosts_of(operation: Operation) -> set[str]:
-    return set(filter(None, (operation.details["source_host"], operation.details["target_host"])))
+    return set(filter(None, (operation.fields.source_host, operation.fields.target_host)))
 
 
 def _allocation_of(spec: RequestSpec, root: str) -> Allocation:

@@ -21,6 +21,7 @@ from jetbridge.model.events import HopKind
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.volume import Volume, VolumeStatus
+from jetbridge.model.workflow import UNCHANGED, storing
 from jetbridge.steps import gate
 from jetbridge.steps.runner import Interrupted, Job
 from jetbridge.volume import moves
@@ -53,7 +54,7 @@ class VolumeSteps:
 
     def create(self, job: Job) -> None:
         """Create a new server's volumes for the host that it has claimed. The step runs again until they are ready."""
-        job.notes["failure"] = "aborted"
+        job.notes |= storing(failure="aborted")
         created = [self._create(job, device) for device in job.server.attached_volumes if device.source]
         if failed := next((each for each in created if each.status.startswith(VolumeStatus.ERROR)), None):
             raise Conflict(f"Volume {failed.id} could not be created: {failed.fault or 'its status is error'}")
@@ -61,7 +62,7 @@ class VolumeSteps:
         waited = (utcnow() - min(each.created_at or job.server.created_at for each in created)).total_seconds()
         if unready and waited > CREATE_SECONDS:
             raise Conflict(f"Volume {unready[0].id} is still {unready[0].status} after {CREATE_SECONDS // 3600} hours")
-        del job.notes["failure"]
+        job.notes = UNCHANGED
         if unready:  # waiting here would hold a worker for as long as an image is copied
             job.database.write(partial(job.complete, again=True))
             pause = min(max(waited / 4, _POLL_SECONDS[0]), _POLL_SECONDS[1])
@@ -88,7 +89,7 @@ class VolumeSteps:
 
     def connect(self, job: Job) -> None:
         """Connect the volumes to the host that is about to get them. An attach concerns only its own volume."""
-        job.notes["failure"] = "aborted"
+        job.notes |= storing(failure="aborted")
         attachments, claim = self._attachments(job), job.claims.get(job.details.target) or job.current
         for device in _selected_devices(job, job.server.volumes):
             if device.state is BlockDeviceState.RELEASED:
@@ -105,7 +106,7 @@ class VolumeSteps:
                 attachments.keep(device, {claim.compute_node_id})
             elif device.state is BlockDeviceState.ATTACHED:
                 attachments.volumes.complete(job.context, device.attachments[claim.compute_node_id].id)
-        del job.notes["failure"]
+        job.notes = UNCHANGED
 
     def fetch(self, job: Job) -> None:
         """Move the local volumes to the server's host, one at a time. The step runs again when a move has ended."""
@@ -167,7 +168,7 @@ class VolumeSteps:
 def _move_unless_begun(conn: Connection, job: Job, volume: LocalVolume, host: str) -> Operation | None:
     """Raises ``Conflict`` if the volume cannot move, or if this operation's move of it has failed."""
     for move in operations.of_server(conn, volume.id):
-        if (move.details.get("parent"), move.details.get("target_host")) == (job.operation.id, host):
+        if (move.fields.parent, move.fields.target_host) == (job.operation.id, host):
             if move.state in IN_PROGRESS:
                 return None
             raise Conflict(f"{volume} could not be moved to the server's host: {move.reason}")
@@ -180,7 +181,7 @@ def _conflict_as_host_failure(job: Job) -> Iterator[None]:
     try:
         yield
     except Conflict:
-        job.notes["failure"] = "host_failed"
+        job.notes |= storing(failure="host_failed")
         raise
 
 

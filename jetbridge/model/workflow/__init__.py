@@ -37,7 +37,16 @@ from jetbridge.model.workflow.common import (
     WAIT_EVENT,
 )
 from jetbridge.model.workflow.declaration import END, WAIT, ImageRole, Subject, Workflow, WorkflowStep, is_deleting
-from jetbridge.model.workflow.details import Allocation, BuildFailure, Details, Site, surplus
+from jetbridge.model.workflow.details import (
+    UNCHANGED,
+    Allocation,
+    BuildFailure,
+    Details,
+    Site,
+    Update,
+    storing,
+    surplus,
+)
 from jetbridge.model.workflow.lifecycle import CLAIM, DELETE_EVENT, FAIL, FOLLOW, POWER, SELECT_HOST
 from jetbridge.model.workflow.moves import CONFINED_BY_QUOTA
 from jetbridge.model.workflow.released import (
@@ -89,6 +98,7 @@ __all__ = [
     "SETTLE",
     "STEPS_BEFORE_DEVICES",
     "STOP_AND_RELEASE",
+    "UNCHANGED",
     "UPDATE_ALLOCATION",
     "VOLUME_CHANGES",
     "WAIT",
@@ -101,9 +111,11 @@ __all__ = [
     "ImageRole",
     "Site",
     "Subject",
+    "Update",
     "Workflow",
     "WorkflowStep",
     "is_deleting",
     "kinds_with",
+    "storing",
     "surplus",
 ]

@@ -4,9 +4,14 @@ from __future__ import annotations
 
 import enum
 from collections import Counter
-from collections.abc import Mapping
-from dataclasses import dataclass, field
-from typing import Any, Literal
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
+from typing import Any, Literal, ParamSpec, TypedDict
+
+from jetbridge.model.context import RequestContext
+from jetbridge.model.volume import UploadLocation
+
+_Fields = ParamSpec("_Fields")
 
 Allocation = Mapping[str, Mapping[str, int]]
 """Amounts by resource provider and resource class."""
@@ -28,16 +33,39 @@ class Site(enum.Enum):
     QUEUE = enum.auto()  # nothing runs until the scheduler has devices for it
 
 
+class NicChange(TypedDict, total=False):
+    """The NIC that is being attached or detached. A detach has only ``port_id``."""
+
+    port_id: str | None
+    network_id: str | None
+    fixed_ips: list[str]
+    tag: str | None
+    # Once the host has recorded the NIC, these replace the others.
+    id: int
+    pci_requests: str
+
+
+class ExportState(TypedDict, total=False):
+    volumes: bool  # whether to include them
+    attached: dict[str, dict[str, Any]]  # the name and size of each volume, by ID
+    # Once the archive is ready:
+    size: int
+    left_out: list[str]
+
+
 @dataclass
 class Details:
-    """The stored state of one workflow. ``source`` and ``target`` are claim UUIDs; ``spec`` is the target's request spec."""
+    """The stored state of one workflow. ``source`` and ``target`` are claim UUIDs; ``spec`` is the target's request spec.
 
-    uuid: str
-    context: dict[str, Any]
-    action: str
-    start_guest: bool
-    project_id: str
-    old_flavor_id: int | None  # None without a server. Earlier releases stored 0.
+    Every field needs a default: the rows of earlier releases lack it, and ``storing`` takes any subset of the fields.
+    """
+
+    uuid: str = ""
+    context: dict[str, Any] = field(default_factory=dict)  # a ``RequestContext`` without its token
+    action: str = ""
+    start_guest: bool = False
+    project_id: str = ""
+    old_flavor_id: int | None = None  # None without a server. Earlier releases stored 0.
     source: str | None = None
     source_host: str | None = None
     target: str | None = None
@@ -71,7 +99,7 @@ class Details:
     may_run: bool = False  # the guest may have run on the target host
     failure: BuildFailure | None = None
     suspects: list[str] = field(default_factory=list)  # unused; earlier releases stored it
-    nic: dict[str, Any] = field(default_factory=dict)  # the NIC that is being attached or detached
+    nic: NicChange = field(default_factory=NicChange)
     moves: list[dict[str, Any]] = field(default_factory=list)  # of a drain
     cancelled: bool = False
     parent: int | None = None  # the operation to wake when this one ends or waits for the user
@@ -83,7 +111,7 @@ class Details:
     root_gb: int = 0  # the size to which the root disk grows
     cds: dict[str, Any] = field(default_factory=dict)  # what the CD drives are to hold
     at_next_start: bool = False  # the running guest could not take the change
-    export: dict[str, Any] = field(default_factory=dict)  # an export's options, and then its size
+    export: ExportState = field(default_factory=ExportState)
     imported: dict[str, str] | None = None  # the images that a build copies into the guest's disks, by role
     without_gpus: bool = False  # the server starts without its GPUs, or ran so until this release
     rescue: dict[str, Any] = field(default_factory=dict)  # a ``RescueRequest``
@@ -91,9 +119,17 @@ class Details:
     failed_starts: list[dict[str, Any]] = field(default_factory=list)  # each a ``FailedStart``
     allocation_before: Allocation | None = None  # in Placement, before an exchange of cards that has not ended
     wait_seconds: int | None = None  # of a start or unshelve, in the queue. None: as its flavor's copy says
-    upload: dict[str, str] | None = None  # the ``key`` and ``host`` of restored disks that replace an image
+    upload: UploadLocation | None = None  # of restored disks that replace an image
     error_host: str | None = None  # the host whose step raised the first error
     search: dict[str, Any] | None = None  # a ``HostSearch``
+
+    @property
+    def caller(self) -> RequestContext:
+        return RequestContext.from_message(self.context)
+
+    @property
+    def request_id(self) -> str:
+        return str(self.context["request_id"])
 
     def host_of(self, site: Site) -> str | None:
         return {
@@ -102,6 +138,41 @@ class Details:
             Site.RELEASED: self.released_host,
             Site.DISK: self.disk_host,
         }.get(site)
+
+
+@dataclass(frozen=True)
+class Update:
+    """New values for some fields of ``Details``. Make one with ``storing``. In ``a | b``, the values of ``b`` win.
+
+    A step stores only the fields that it names, so that it keeps a concurrent change such as a cancellation.
+    """
+
+    values: Mapping[str, Any]
+
+    def __or__(self, other: Update) -> Update:
+        return Update({**self.values, **other.values})
+
+    def applied_to(self, details: Details) -> Details:
+        return replace(details, **self.values)
+
+    @property
+    def fields(self) -> Details:
+        """The new values, and the default of every other field."""
+        return Details(**self.values)
+
+
+def _update_with_keywords_of(constructor: Callable[_Fields, Details]) -> Callable[_Fields, Update]:
+    def make(*unnamed: _Fields.args, **values: _Fields.kwargs) -> Update:
+        assert not unnamed
+        return Update(values)
+
+    return make
+
+
+storing = _update_with_keywords_of(Details)
+"""``storing(may_run=True)`` returns an ``Update``. mypy checks its keywords against the fields of ``Details``."""
+
+UNCHANGED = storing()
 
 
 def surplus(allocation: Allocation, held: Allocation) -> Allocation:

@@ -118,7 +118,7 @@ class Admissions:
             # It has had its turn, and comes first on the host that now has its disks.
             expires = earlier.expires_at and max(earlier.expires_at, now + turnover + HAND_OVER_MARGIN)
             entry = entry._replace(expires_at=expires, protected_at=FIRST)
-        elif earlier is not None and earlier.since is not None and (patience or operation.details.get("waited")):
+        elif earlier is not None and earlier.since is not None and (patience or operation.fields.waited):
             if earlier.shape == key:
                 return True
             self._require_fit(request)  # a host has failed. The request keeps its place, but not that host.
@@ -258,7 +258,7 @@ def _store(conn: Connection, request: Request, selections: Sequence[Selection], 
 
 def _expiry(operation: Operation, spec: RequestSpec) -> datetime | None:
     """Return the end of the request's wait. Without one, only a preempted server waits, and without limit."""
-    if (seconds := operation.details.get("wait_seconds")) is None:
+    if (seconds := operation.fields.wait_seconds) is None:
         seconds = wait_seconds(spec.flavor, spec.hints if WORKFLOWS[operation.kind].creates else None)
     return operation.created_at + timedelta(seconds=seconds) if seconds else None
 
@@ -268,7 +268,7 @@ def _patience(operation: Operation | None, spec: RequestSpec) -> float:
     if operation is None or not WORKFLOWS[operation.kind].may_wait:
         return 0
     if (expires := _expiry(operation, spec)) is None:
-        return inf if operation.details.get("preempted") else 0
+        return inf if operation.fields.preempted else 0
     return max((expires - utcnow()).total_seconds(), 1)
 
 

@@ -21,7 +21,6 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.db.queue import Entry
 from jetbridge.errors import ClaimLost, WaitEnded
-from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import Operation
 from jetbridge.model.time_limit import format_duration
 from jetbridge.model.timeouts import pinning_seconds
@@ -103,9 +102,7 @@ class QueueService:
             )  # a server to preempt may be busy, so retry soon
             for operation in self._reader.locked(self._apply):
                 assert self._bus is not None
-                workflows.announce(
-                    self._bus, RequestContext.from_message(operation.details["context"]), operation, SOURCE
-                )
+                workflows.announce(self._bus, operation.fields.caller, operation, SOURCE)
 
     def _apply(self, conn: Connection, view: QueueView) -> list[Operation]:
         """Return the operations to announce."""

@@ -21,6 +21,7 @@ from jetbridge.errors import InterfaceAttachPciClaimFailed
 from jetbridge.model.context import ADMIN_ID
 from jetbridge.model.network import Network, Port
 from jetbridge.model.server import NetworkRequest, Server, VmState
+from jetbridge.model.workflow import storing
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.neutron import NeutronPorts
 from jetbridge.pci.port import VnicType
@@ -79,14 +80,14 @@ def test_attaching_a_direct_port_on_a_host_without_devices_fails_cleanly(bench: 
     ports.create_port(Port("p1", network.id, ADMIN_ID, MAC, vnic_type=VnicType.DIRECT))
     wanted = {"port_id": "p1", "network_id": None, "fixed_ips": [], "tag": None}
     attach = host.database.write(
-        lambda conn: workflows.begin(conn, CONTEXT, servers.get(conn, waiting.uuid), "attach", nic=wanted)
+        lambda conn: workflows.begin(conn, CONTEXT, servers.get(conn, waiting.uuid), "attach", storing(nic=wanted))
     )
     ComputeAgent(host, lambda work: None).handlers()["run_operation"](CONTEXT, workflows.message(attach))
     assert ports.port("p1").device_id == ""
     with host.database.read() as conn:
         assert interfaces.of_server(conn, waiting.uuid) == ()
         attach = operations.get(conn, attach.id)
-    assert (attach.state, attach.details["error_code"]) == ("failed", InterfaceAttachPciClaimFailed.__name__)
+    assert (attach.state, attach.fields.error_code) == ("failed", InterfaceAttachPciClaimFailed.__name__)
     assert f"attached to server {waiting.uuid}" in attach.reason
 
 

@@ -35,6 +35,7 @@ from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
+from jetbridge.model.workflow import storing
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.checked import CheckedBus
@@ -186,13 +187,13 @@ class Harness:
             return servers.create(conn, row, pci_requests=gpu)
 
         created = tuple(self.database.write(create) for _ in range(count))
-        first, *_ = self.write(workflows.begin_builds, context, created, binds_arqs=False)
+        first, *_ = self.write(workflows.begin_builds, context, created, storing(binds_arqs=False))
         workflows.announce(self.bus, context, first, "test")
         return [server.uuid for server in created]
 
     def begin(self, server: str, kind: str, *, token: str | None = None, **details: Any) -> None:
         context = _new_context(token)
-        operation = self.write(workflows.begin, context, self.get(server), kind, **details)
+        operation = self.write(workflows.begin, context, self.get(server), kind, storing(**details))
         workflows.send(self.database, self.bus, context, operation, "test")
 
     def delete(self, server: str) -> None:
