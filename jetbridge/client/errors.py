@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from jetbridge.views.sentences import SentenceView
 
 FAILURE = 1
 USAGE = 2
@@ -19,7 +21,7 @@ class ClientError(Exception):
     """
 
     def __init__(
-        self, message: str, code: int = FAILURE, *, headline: str = "", sentence: Mapping[str, Any] | None = None
+        self, message: str, code: int = FAILURE, *, headline: str = "", sentence: SentenceView | None = None
     ) -> None:
         super().__init__(message)
         self.message = message

@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     import ssl
 
     from jetbridge.client.transport import Transport
+    from jetbridge.views.sentences import SentenceView
 
 DEFAULT_URL = "http://127.0.0.1:8774"
 TIMEOUT_SECONDS = 70.0
@@ -259,7 +260,7 @@ def _message(body: Any) -> str | None:
     return None
 
 
-def _sentence(body: Any) -> Mapping[str, Any] | None:
+def _sentence(body: Any) -> SentenceView | None:
     """Extract the sentence from an error body. It stands beside the message."""
     errors = (body, *body.values()) if isinstance(body, Mapping) else ()
     found = (each.get("sentence") or each.get("jetbridge:sentence") for each in errors if isinstance(each, Mapping))

@@ -62,7 +62,7 @@ class DeviceKind:
     """Whether the host of the enclosing ``compute_nodes`` query has rows that its agent must reconcile."""
 
     def add_to_views(self, conn: Connection, views: Mapping[str, ServerDevices]) -> None:
-        """Add each server's devices of this kind to its view. The keys are the servers' UUIDs."""
+        """Add each server's devices of this kind to its view, and their names in domain XML to ``held_as``."""
 
     def counts(self, conn: Connection, only: int | None) -> Iterable[tuple[int, DeviceGroup, int]]:
         """Count the devices by compute node, model and state. With ``only``, count those of that node by address."""
@@ -146,6 +146,7 @@ class _Pci(DeviceKind):
                 "is_drive": is_drive(decoded(row.extra_info).get("class")),
             }
             views[row.instance_uuid]["devices"].append(device)
+            views[row.instance_uuid]["held_as"].append(row.address)
 
     def counts(self, conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
         return _count(conn, PCI, self._STATES.subquery(), only)
@@ -183,6 +184,7 @@ class _Vgpu(DeviceKind):
     def add_to_views(self, conn: Connection, views: Mapping[str, ServerDevices]) -> None:
         for _, each in vgpus.find(conn, _v.instance_uuid.in_(list(views))):
             views[str(each.server)]["vgpus"].append({"uuid": each.uuid, "type": each.type, "held_as": each.held_as})
+            views[str(each.server)]["held_as"].append(each.held_as)
 
     def counts(self, conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
         nodes, parse_types, in_use = None if only is None else [only], cache(decoded), Counter[tuple[int, str, str]]()
@@ -267,9 +269,10 @@ class _Accelerator(DeviceKind):
 
     def add_to_views(self, conn: Connection, views: Mapping[str, ServerDevices]) -> None:
         for arq in server_arqs.attached_to(conn, list(views)):
-            views[arq.instance_uuid]["accelerators"].append(
-                {"arq": arq.arq_uuid, "profile": arq.profile, "held_as": arq.mdev or arq.address}
-            )
+            view, name = views[arq.instance_uuid], arq.mdev or arq.address
+            view["accelerators"].append({"arq": arq.arq_uuid, "profile": arq.profile, "held_as": name})
+            if name:
+                view["held_as"].append(name)
 
     def counts(self, conn: Connection, only: int | None) -> Iterator[tuple[int, DeviceGroup, int]]:
         return _count(conn, ACCELERATOR, self._STATES.subquery(), only)
@@ -326,13 +329,7 @@ def inventories(conn: Connection, nodes: Collection[int] | None = None) -> dict[
 
 def of_servers(conn: Connection, uuids: Collection[str]) -> dict[str, ServerDevices]:
     """Return the view of each server's devices."""
-    views = {uuid: ServerDevices(devices=[], vgpus=[], accelerators=[]) for uuid in uuids}
+    views = {uuid: ServerDevices(devices=[], vgpus=[], accelerators=[], held_as=[]) for uuid in uuids}
     for kind in KINDS:
         kind.add_to_views(conn, views)
     return views
-
-
-def held_as(view: ServerDevices) -> list[str]:
-    """Return the names that a server's devices have in domain XML."""
-    devices = view["devices"] + view["vgpus"] + view["accelerators"]
-    return [each["held_as"] for each in devices if each["held_as"]]

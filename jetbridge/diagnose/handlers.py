@@ -45,7 +45,7 @@ def diagnosis_handlers(host: AgentHost) -> dict[str, Handler]:
                 server = servers.get(conn, uuid)
                 guest = (server.domain_name, server.uuid)
                 if server.host == host.name:
-                    held = kinds.held_as(kinds.of_servers(conn, [uuid])[uuid])
+                    held = kinds.of_servers(conn, [uuid])[uuid]["held_as"]
         files = read_ahead(host.files, "self-test")
         return describe_hardware(files, held or untested_functions(files, configured), guest)
 

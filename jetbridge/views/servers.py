@@ -41,6 +41,7 @@ class ServerDevices(TypedDict):
     devices: list[ServerPciDevice]
     vgpus: list[ServerVgpu]
     accelerators: list[ServerAccelerator]
+    held_as: list[str]
 
 
 class LoginOfferView(TypedDict):
@@ -76,7 +77,6 @@ class ServerView(ServerDevices, LoadSummary, GuestState):
     """The percentage of its ``copy``."""
     rescue_image_id: str | None
     login: LoginOfferView | None
-    held_as: list[str]
     copy: str | None
     """``waiting`` or ``running`` for a copy of its disks, and ``volumes`` for one of a volume."""
     sentence: SentenceView | None

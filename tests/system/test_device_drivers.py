@@ -135,6 +135,8 @@ def test_a_kind_added_as_the_architecture_page_says_boots_moves_is_shown_audited
     add("db/migrations/versions/", "9000_dongles.py", part("migration.py").replace("HEAD", HEAD))
     edit("db/migrations/head.py", r"^HEAD = .*", 'HEAD = "9000"')
     edit("db/kinds.py", r"^KINDS = \(", part("kind.py") + "KINDS = (_Dongle(), ")
+    edit("views/servers.py", r"^(?=    vgpus: )", "    dongles: list[dict[str, str]]\n")
+    edit("db/kinds.py", r"ServerDevices\(", "ServerDevices(dongles=[], ")
     add("compute/devices/", "dongle.py", part("driver.py"))
     imported = "from jetbridge.compute.devices.dongle import DongleDriver\n"
     edit("compute/devices/registry.py", r"^DRIVERS = \(", imported + "DRIVERS = (DongleDriver, ")

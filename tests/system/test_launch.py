@@ -9,7 +9,7 @@ import sys
 
 import pytest
 
-from jetbridge.cli.member import start_stop
+from jetbridge.cli.shared import watch
 from jetbridge.model import workflow
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.system.laptops import Site, properties
@@ -103,7 +103,7 @@ def test_gpus_vgpus_and_other_devices_of_several_hosts(launch, tmp_path, capsys,
 
 
 def test_the_commands_know_the_event_of_a_move():
-    assert start_stop.MOVE_EVENT == workflow.MOVE_EVENT
+    assert watch.MOVE_EVENT == workflow.MOVE_EVENT
 
 
 class TestLaunch:

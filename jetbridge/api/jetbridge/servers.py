@@ -80,7 +80,6 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
             "rescue_image_id": server.rescue_image,
             "login": view_of(server.login_offer, uuid) if server.login_offer else None,
             **devices[uuid],
-            "held_as": kinds.held_as(devices[uuid]),
             "copy": copies.get(uuid),
             **loads[uuid],
             **guests[uuid],

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.own_servers import Others, Server, resolve
 from jetbridge.cli.shared.service import Service, with_service
+
+if TYPE_CHECKING:
+    from jetbridge.views.journeys import ServerJourneys
 
 
 @with_service
@@ -36,9 +39,9 @@ def journey(
     """
     from jetbridge.cli.shared.failures import NOT_FOUND, CliError
     from jetbridge.cli.shared.output import console, print_json
-    from jetbridge.client.session import segment
 
-    result = service.connect().get(f"/jetbridge/v1/servers/{segment(server)}/journey")
+    client = service.connect()
+    result = client.servers.journey(resolve(client, server, Others.READ, deleted_too=True).id)
     if request is not None:
         result["requests"] = [each for each in result["requests"] if each["request_id"] == request]
         if not result["requests"]:
@@ -53,7 +56,7 @@ def journey(
         out.print(Text.assemble(*line))
 
 
-def lines(result: Mapping[str, Any]) -> Sequence[Sequence[tuple[str, str]]]:
+def lines(result: ServerJourneys) -> Sequence[Sequence[tuple[str, str]]]:
     """Format the traces as lines of (text, style) pairs.
 
     A span's ``seam`` is the kind of hop, ``what`` its operation, ``at`` its start and ``essentials`` its attributes.

@@ -7,10 +7,10 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli.member.launch_choices import Choices, Gpu
-from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared import own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.own_servers import Others, Server, resolve
 from jetbridge.cli.shared.service import Service, with_service
 
 
@@ -48,16 +48,16 @@ def change_flavor(
     if gpu is None and flavor is None:
         raise CliError("name the new GPUs, as in --gpu A100:2. `jetbridge capacity` lists them", USAGE)
     client = service.connect()
-    found = own_servers.show(client, own_servers.preferring_own(client, server))
+    uuid, argument = resolve(client, server, Others.CHANGE)
     if gpu is None:
         new, size = find_flavor(client, str(flavor), exit_code=1), ""
     else:
-        new = Choices(client).flavor(gpu, flavor)
-        size = f": {cell(size_of(new))}"
-    action = {"jetbridge:changeFlavor": {"flavorRef": new["id"]}}
-    client.post(f"/compute/v2.1/servers/{found['id']}/action", action)
+        chosen = Choices(client).flavor(gpu, flavor)
+        new, size = chosen, f": {cell(size_of(chosen))}"
+    client.servers.action(uuid, {"jetbridge:changeFlavor": {"flavorRef": new["id"]}})
+    found = client.servers.show(uuid)
     if as_json:
-        print_json(client.get(f"/jetbridge/v1/servers/{found['id']}")["server"])
+        print_json(found)
     else:
         typer.echo(f"Server {cell(found['name'])} has flavor {cell(new['name'])} from its next start{size}.")
-        typer.echo(f"`{own_servers.command_for('start', server)}` starts it.", err=True)
+        typer.echo(f"`{own_servers.command_for('start', argument)}` starts it.", err=True)

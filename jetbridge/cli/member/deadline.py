@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from typing import Annotated
-from urllib.parse import quote
 
 import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.own_servers import Others, command_for, resolve, table_time
 from jetbridge.cli.shared.service import Service, with_service
 
 
@@ -40,7 +40,6 @@ def deadline(
       jetbridge deadline train --limit 2d
     """
     from jetbridge.cli.shared.output import note, print_json, print_table
-    from jetbridge.cli.shared.own_servers import command_for, preferring_own, table_time
     from jetbridge.model.time_limit import format_duration
 
     if extend is not None and not server:
@@ -49,13 +48,15 @@ def deadline(
         raise CliError("--limit needs a server and no --extend, as in `jetbridge deadline train --limit 2d`", USAGE)
     client = service.connect()
     if server:
-        path = f"/jetbridge/v1/servers/{quote(preferring_own(client, server), safe='')}/deadline"
+        uuid, argument = resolve(client, server, Others.READ if limit is None and extend is None else Others.CHANGE)
         if limit is not None:
-            found = [client.send("PUT", path, {}, {"limit": None if limit.strip().lower() == "none" else limit})]
+            found = [client.servers.set_time_limit(uuid, None if limit.strip().lower() == "none" else limit)]
+        elif extend is not None:
+            found = [client.servers.extend(uuid, extend)]
         else:
-            found = [client.get(path) if extend is None else client.post(path, {"extend": extend})]
+            found = [client.servers.deadline(uuid)]
     else:
-        found = client.get("/jetbridge/v1/deadlines")["deadlines"]
+        found = client.servers.deadlines()
     if as_json:
         print_json(found[0] if server else found)
         return
@@ -63,7 +64,7 @@ def deadline(
         (
             one["name"],
             table_time(one["deadline"]),
-            format_duration(one["seconds_left"]),
+            format_duration(one["seconds_left"] or 0),
             table_time(one["latest"]),
             one["id"],
         )
@@ -74,11 +75,11 @@ def deadline(
     print_table(("SERVER", "DEADLINE", "LEFT", "EXTENDABLE UNTIL", "ID"), rows, empty=empty)
     for one in found:
         if server and one["deadline"] and one["latest"] == one["deadline"]:
-            again = command_for("start", server)
+            again = command_for("start", argument)
             note(f"only an admin can extend this turn. Afterwards the files stay, and `{again}` asks for a new turn")
-        if (own := one.get("own_limit_seconds")) and not one["deadline"]:
+        if (own := one["own_limit_seconds"]) and not one["deadline"]:
             note(f"its limit of {format_duration(own)} starts when it next gets its devices")
-        if (end := one.get("reservation_end")) and (not one["deadline"] or end < one["deadline"]):
+        if (end := one["reservation_end"]) and (not one["deadline"] or end < one["deadline"]):
             note(
                 f"server {one['name']} stops at {table_time(end)}, with its reservation. See `jetbridge reservation change`"
             )

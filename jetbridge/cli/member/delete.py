@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -15,6 +15,9 @@ from jetbridge.cli.shared.prompts import confirm
 from jetbridge.cli.shared.sentences import refusal
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.api import Client
+
+if TYPE_CHECKING:
+    from jetbridge.views.servers import ServerView
 
 
 @with_service
@@ -57,7 +60,7 @@ def delete(
 def remove(client: Client, uuid: str) -> None:
     """Delete a server, and wait until it is gone."""
     try:
-        client.send("DELETE", f"{own_servers.SERVERS}/{uuid}", {})
+        client.servers.delete(uuid)
         server = watch.until_settled(client, uuid, "Still deleting. Ctrl-C does not cancel that.")
     except CliError as error:
         if error.code == NOT_FOUND:
@@ -66,9 +69,9 @@ def remove(client: Client, uuid: str) -> None:
     raise refusal(f"server {cell(server['name'])} could not be deleted: {server['fault']}", server["sentence"])
 
 
-def _data_of(client: Client, server: Any) -> tuple[list[str], list[str]]:
+def _data_of(client: Client, server: ServerView) -> tuple[list[str], list[str]]:
     """Describe the data that is deleted with the server, and the data that stays."""
-    details = own_servers.details(client, server["id"])
+    details = client.servers.details(server["id"])
     flavor = details["flavor"]
     deleted: list[str] = []
     kept: list[str] = []
@@ -80,13 +83,13 @@ def _data_of(client: Client, server: Any) -> tuple[list[str], list[str]]:
     if has_disks and flavor["ephemeral"]:
         deleted.append(f"its scratch disk of {flavor['ephemeral']} GiB")
     deleted += [f"the data on its drive {each['product_name']}" for each in server["devices"] if each["is_drive"]]
-    for each in details["os-extended-volumes:volumes_attached"]:
-        (deleted if each["delete_on_termination"] else kept).append(_volume(client, each["id"]))
+    for volume in details["os-extended-volumes:volumes_attached"]:
+        (deleted if volume["delete_on_termination"] else kept).append(_volume(client, volume["id"]))
     return deleted, kept
 
 
 def _volume(client: Client, uuid: str) -> str:
     with suppress(CliError):  # the volume may be in an external Cinder
-        volume = client.get(f"/volume/v3/volumes/{uuid}")["volume"]
+        volume = client.volumes.show(uuid)
         return f"the volume {volume['name'] or uuid} of {volume['size']} GiB"
     return f"the volume {uuid}"

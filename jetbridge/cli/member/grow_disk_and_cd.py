@@ -4,17 +4,18 @@ from __future__ import annotations
 
 import re
 import time
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.own_servers import Others, Server, resolve
 from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.servers import CdList
 
 cd = typer.Typer(help="Insert and eject ISO images.", no_args_is_help=True)
 
@@ -41,16 +42,16 @@ def grow_disk(
       jetbridge grow-disk train +50
     """
     from jetbridge.cli.shared.output import cell, note, print_json
-    from jetbridge.client.session import segment
 
     if (match := _SIZE.fullmatch(size.strip())) is None:
         raise CliError(f"invalid size {size!r}: give a whole number of GiB, such as 200, 2T or +50", USAGE)
-    client, path = service.connect(), f"/jetbridge/v1/servers/{segment(server)}/root-disk"
+    client = service.connect()
+    uuid = resolve(client, server, Others.CHANGE).id
     size_gb = int(match[2]) * (1024 if match[3] in ("T", "t") else 1)
-    size_gb += client.get(path)["root_disk"]["size_gb"] if match[1] else 0
-    result = client.send("PUT", path, {}, {"size_gb": size_gb})
+    size_gb += client.servers.root_disk(uuid)["size_gb"] if match[1] else 0
+    result = client.servers.grow_disk(uuid, size_gb)
     if as_json:
-        print_json(result["root_disk"] | {"finished": result["finished"]})
+        print_json({**result["root_disk"], "finished": result["finished"]})
     elif result["finished"]:
         typer.echo(f"The root disk of server {cell(server)} has {size_gb} GiB.")
         note(
@@ -71,7 +72,8 @@ def list_drives(service: Service, server: Server, as_json: Json = False) -> None
       jetbridge cd list desktop
     """
 
-    _print(service.connect().get(_path(server)), as_json)
+    client = service.connect()
+    _print(client.servers.cds(resolve(client, server, Others.READ).id), as_json)
 
 
 @cd.command()
@@ -98,11 +100,12 @@ def insert(
     from jetbridge.cli.shared.progress import progress_bar
 
     client = service.connect()
-    body = {"image": client.images.id_of(image), "drive": drive}
+    image_id = client.images.id_of(image)
+    uuid = resolve(client, server, Others.CHANGE).id
     with progress_bar(f"copying {cell(image)} to the server's host"):
-        result = _finished(client, server, client.post(_path(server), body))
+        result = _finished(client, uuid, client.servers.insert_cd(uuid, image_id, drive))
     _print(result, as_json)
-    if result["last_change"]["at_next_start"]:
+    if result["last_change"] and result["last_change"]["at_next_start"]:
         note("the guest gets its new drive when you reboot it with `openstack server reboot`")
 
 
@@ -126,27 +129,22 @@ def eject(
     """
 
     client = service.connect()
-    result = client.send("DELETE", _path(server), {} if drive is None else {"drive": str(drive)})
-    _print(_finished(client, server, result), as_json)
+    uuid = resolve(client, server, Others.CHANGE).id
+    result = client.servers.eject_cd(uuid, drive)
+    _print(_finished(client, uuid, result), as_json)
 
 
-def _path(server: str) -> str:
-    from jetbridge.client.session import segment
-
-    return f"/jetbridge/v1/servers/{segment(server)}/cds"
-
-
-def _finished(client: Client, server: str, result: Any) -> Any:
+def _finished(client: Client, uuid: str, result: CdList) -> CdList:
     """Wait for a copy that has outlasted its request."""
-    while not result["last_change"]["finished"]:
+    while (change := result["last_change"]) and not change["finished"]:
         time.sleep(POLL_SECONDS)
-        result = client.get(_path(server))
-    if error := result["last_change"]["error"]:
-        raise CliError(error)
+        result = client.servers.cds(uuid)
+    if change and change["error"]:
+        raise CliError(change["error"])
     return result
 
 
-def _print(result: Any, as_json: bool) -> None:
+def _print(result: CdList, as_json: bool) -> None:
     from jetbridge.cli.shared.output import print_json, print_table
 
     if as_json:

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING
 
 from jetbridge.cli.member.notices import print_current
 from jetbridge.cli.shared import guest_state, own_servers
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
-from jetbridge.cli.shared.sentences import local_time, said
+from jetbridge.cli.shared.sentences import is_waiting, local_time, said
 from jetbridge.cli.shared.service import Service, with_service
-from jetbridge.cli.shared.watch import is_waiting
+
+if TYPE_CHECKING:
+    from jetbridge.views.servers import ServerView
 
 _STATES = {"building": "starting", "active": "running", "error": "failed", "shelved_offloaded": "stopped"}
 _TASKS = {
@@ -39,10 +41,10 @@ def list_servers(service: Service, as_json: Json = False) -> None:
     """
     client = service.connect()
     servers = sorted(own_servers.listed(client), key=lambda each: each["name"])
-    limits = client.get("/jetbridge/v1/deadlines", reserved="true")["deadlines"]
+    limits = client.servers.deadlines(reserved=True)
     deadlines = {each["id"]: str(own_servers.stop_time(each)) for each in limits}
     if as_json:
-        print_json([each | {"state": state_of(each), "deadline": deadlines.get(each["id"])} for each in servers])
+        print_json([{**each, "state": state_of(each), "deadline": deadlines.get(each["id"])} for each in servers])
         return
     rows = [
         (
@@ -64,27 +66,27 @@ def list_servers(service: Service, as_json: Json = False) -> None:
     print_current(client, {(each["id"], each["sentence"]["code"]) for each in servers if each["sentence"]})
 
 
-def state_of(server: Any) -> str:
+def state_of(server: ServerView) -> str:
     if is_waiting(server):
         return "waiting"
     if task := server["task_state"]:
-        return _TASKS.get(task, str(task).replace("_", " "))
+        return _TASKS.get(task, task.replace("_", " "))
     if server["vm_state"] == "active":
         return _READINESS.get(server["readiness"]["state"], "running")
-    return _STATES.get(server["vm_state"], str(server["vm_state"]))
+    return _STATES.get(server["vm_state"], server["vm_state"])
 
 
-def state_and_next_step(server: Any, key: str) -> str:
+def state_and_next_step(server: ServerView, key: str) -> str:
     """Say why a server does not run, as in "server train is stopped. `jetbridge start train` starts it"."""
     name, state = cell(server["name"]), state_of(server)
-    if sentence := said(server.get("sentence")):
+    if sentence := said(server["sentence"]):
         return f"server {name} does not run. {sentence}"
     if state == "stopped":
         return f"server {name} is stopped. `{own_servers.command_for('start', key)}` starts it"
     return f"server {name} is {state}. See `jetbridge list`"
 
 
-def _about_gpus(server: Any) -> str:
+def _about_gpus(server: ServerView) -> str:
     if state_of(server) == "stopped" and (gpus := own_servers.gpus_of(server)):
         return f"It still holds its {cell(gpus)}. `{own_servers.command_for('stop', server['name'])}` gives that back."
     if server["footprint"] == "without_gpus" and server["vm_state"] == "active":

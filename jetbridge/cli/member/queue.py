@@ -7,6 +7,7 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.own_servers import Others, resolve, table_time
 from jetbridge.cli.shared.service import Service, with_service
 
 COLUMNS = ("POSITION", "SERVER", "PROJECT", "ACTION", "FLAVOR", "EXPECTED START", "WAITS UNTIL", "REASON")
@@ -38,19 +39,17 @@ def queue(
       jetbridge queue --cancel train
     """
     from jetbridge.cli.shared.output import cell, note, print_json, print_table
-    from jetbridge.cli.shared.own_servers import preferring_own, table_time
     from jetbridge.cli.shared.sentences import said
-    from jetbridge.client.session import segment
 
     client = service.connect()
     if cancel is not None:
-        client.send("DELETE", f"/jetbridge/v1/queue/{segment(preferring_own(client, cancel))}", {})
+        client.queue.cancel(resolve(client, cancel, Others.CHANGE).id)
         if as_json:
             print_json({"cancelled": cancel})
         else:
             print(f"Server {cancel} no longer waits for devices.")
         return
-    reply = client.get("/jetbridge/v1/queue")
+    reply = client.queue.show()
     found = reply["queue"]
     if as_json:
         print_json(found)
@@ -64,16 +63,14 @@ def queue(
             one["flavor"],
             table_time(one["expected_start"]) or ("unknown" if one["position"] else "now"),
             table_time(one["expires_at"]),
-            f"{one['reason']}; then it moves to another host"
-            if one["position"] and one.get("moves")
-            else one["reason"],
+            f"{one['reason']}; then it moves to another host" if one["position"] and one["moves"] else one["reason"],
         )
         for one in found
     ]
-    scope = " in your project; other projects' requests are not listed" if reply.get("project_id") else ""
+    scope = " in your project; other projects' requests are not listed" if reply["project_id"] else ""
     print_table(COLUMNS, rows, empty=f"no request waits for devices{scope}")
     for one in found:
-        if sentence := said(one.get("sentence"), advice=False):
+        if sentence := said(one["sentence"], advice=False):
             note(f"server {cell(one['server_name'])}: {sentence}")
         if one["expected_start"] and one["expires_at"] and one["expires_at"] < one["expected_start"]:
             note(f"server {cell(one['server_name'])} stops waiting before its turn, unless devices become free early")

@@ -5,19 +5,19 @@ from __future__ import annotations
 import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
-from urllib.parse import quote
 
 import typer
 
-from jetbridge.cli.member.servers import Server
 from jetbridge.cli.member.ssh_keys import KeyFile, KeyName, read_public_key
 from jetbridge.cli.member.start_stop import NoWait, run_action
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.own_servers import Others, Server, find, resolve
 from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.servers import ServerDetail, ServerView
 
 POLL_SECONDS = 1.0
 
@@ -55,7 +55,8 @@ def rescue(
         body["rescue_image_ref"] = client.images.id_of(image)
     result = "runs a rescue system, which has its disks. `jetbridge unrescue` boots the server again"
     patience = "The guest shuts down, and the rescue system boots. Ctrl-C does not cancel that."
-    run_action(client, server, {"rescue": body}, result, wait=not no_wait, as_json=as_json, patience=patience)
+    uuid = resolve(client, server, Others.CHANGE).id
+    run_action(client, uuid, {"rescue": body}, result, wait=not no_wait, as_json=as_json, patience=patience)
 
 
 @with_service
@@ -68,7 +69,8 @@ def unrescue(service: Service, server: Server, no_wait: NoWait = False, as_json:
     """
 
     client, patience = service.connect(), "The rescue system shuts down."
-    run_action(client, server, {"unrescue": None}, "runs", wait=not no_wait, as_json=as_json, patience=patience)
+    uuid = resolve(client, server, Others.CHANGE).id
+    run_action(client, uuid, {"unrescue": None}, "runs", wait=not no_wait, as_json=as_json, patience=patience)
 
 
 @with_service
@@ -106,19 +108,19 @@ def rekey(
         raise CliError("--replace needs the new key: add --key-file or --key-name", USAGE)
     body = _login(key_name, key_file, set_password)
     client = service.connect()
-    found = _show(client, server)
+    found = find(client, server, Others.CHANGE if body or reboot else Others.READ)
     if body:
-        client.post(f"/compute/v2.1/servers/{found['id']}/action", {"jetbridge:rekey": {**body, "replace": replace}})
-        found = _show(client, found["id"])
+        client.servers.action(found["id"], {"jetbridge:rekey": {**body, "replace": replace}})
+        found = client.servers.show(found["id"])
     if reboot and found["login"] is None:
         raise CliError("--reboot needs a new login: add --key-file, --key-name or --set-password", USAGE)
-    if reboot and found["login"]["state"] != "applied":
+    if reboot and found["login"] and found["login"]["state"] != "applied":
         found = _restart(client, found)
         minutes = CONFIRM_WITHIN.seconds // 60
         note(f"waiting up to {minutes} minutes for the guest to boot and confirm. Ctrl-C does not withdraw the offer")
-        while found["login"]["state"] == "offered" and found["login"]["delivered"]:
+        while (offer := found["login"]) and offer["state"] == "offered" and offer["delivered"]:
             time.sleep(POLL_SECONDS)
-            found = _show(client, found["id"])
+            found = client.servers.show(found["id"])
     login = found["login"]
     if as_json:
         print_json(login)
@@ -130,11 +132,7 @@ def rekey(
         raise typer.Exit(1)
 
 
-def _show(client: Client, key: str) -> Any:
-    return client.get(f"/jetbridge/v1/servers/{quote(key, safe='')}")["server"]
-
-
-def _restart(client: Client, server: Any) -> Any:
+def _restart(client: Client, server: ServerView) -> ServerDetail:
     actions: dict[str, dict[str, Any]] = {
         "stopped": {"os-start": None},
         "rescued": {"unrescue": None},
@@ -144,7 +142,7 @@ def _restart(client: Client, server: Any) -> Any:
         run_action(client, server["id"], actions.get(server["vm_state"], {"reboot": {"type": "SOFT"}}), None)
     except CliError as error:
         raise CliError(f"the login is offered, but the server was not restarted: {error.message}") from None
-    return _show(client, server["id"])
+    return client.servers.show(server["id"])
 
 
 def _login(key_name: str | None, key_file: Path | None, set_password: bool) -> dict[str, Any]:

@@ -3,18 +3,24 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import UTC, datetime
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.own_servers import Others, resolve
 from jetbridge.cli.shared.service import Service, with_service
 
-FIGURES = ("gpu", "cpu", "disk", "network")
+if TYPE_CHECKING:
+    from jetbridge.views.load import LoadHistory, ServerLoad
+    from jetbridge.views.servers import ServerView
+
+Figure = Literal["gpu", "cpu", "disk", "network"]
+FIGURES: tuple[Figure, ...] = ("gpu", "cpu", "disk", "network")
 
 
 @with_service
@@ -46,7 +52,6 @@ def load(
       jetbridge load train --postpone 8h
     """
     from jetbridge.cli.shared.output import cell, note, print_json, print_table
-    from jetbridge.client.session import segment
 
     if reporter == bool(server) or (reporter and postpone is not None):
         raise CliError("give either SERVER or --reporter. `jetbridge servers` shows the load of all servers", USAGE)
@@ -55,16 +60,19 @@ def load(
 
         print_json({"reporter": REPORTER}) if as_json else sys.stdout.write(REPORTER)
         return
-    client, path = service.connect(), f"/jetbridge/v1/servers/{segment(server)}/load"
-    found = client.get(path, period=period) if postpone is None else client.post(path, {"postpone": postpone})
+    client = service.connect()
+    found: ServerLoad
+    if postpone is not None:
+        found = client.servers.postpone_idle_release(resolve(client, server, Others.CHANGE).id, postpone)
+    else:
+        found = history = client.servers.load(resolve(client, server, Others.READ).id, period)
+        if not as_json:
+            print_table(("LOAD", "NOW", "MEAN", "PEAK"), [_row(name, history) for name in FIGURES], empty="")
+            if missing := _why_no_gpu_load(history):
+                note(missing)
     if as_json:
         print_json(found)
-        return
-    if postpone is None:
-        print_table(("LOAD", "NOW", "MEAN", "PEAK"), [_row(name, found) for name in FIGURES], empty="")
-        if missing := _why_no_gpu_load(found):
-            note(missing)
-    if text := idle_notice(found):
+    elif text := idle_notice(found):
         print(cell(text))
 
 
@@ -86,7 +94,7 @@ def age(timestamp: str | None) -> str | None:
     return f"{int(seconds // size)}{unit}"
 
 
-def idle_notice(server: Mapping[str, Any]) -> str | None:
+def idle_notice(server: ServerLoad | ServerView) -> str | None:
     """Say what the idle limit means for the server now."""
     idle, name = server["idle"], server["name"]
     if idle["release_at"]:
@@ -98,15 +106,17 @@ def idle_notice(server: Mapping[str, Any]) -> str | None:
     return f"Server {name} has been idle since {idle['since']}." if idle["since"] else None
 
 
-def _row(name: str, found: Mapping[str, Any]) -> Sequence[str | None]:
-    points = [each for each in found["history"] if each[name] is not None]
-    seconds = sum(each["seconds"] for each in points)
-    mean = sum(each[name] * each["seconds"] for each in points) / seconds if seconds else None
-    peak = max((each.get(f"{name}_peak", each[name]) for each in points), default=None)
-    return name, *(figure(name, value) for value in ((found["load"] or {}).get(name), mean, peak))
+def _row(name: Figure, found: LoadHistory) -> Sequence[str | None]:
+    points = [(value, each) for each in found["history"] if (value := each[name]) is not None]
+    seconds = sum(each["seconds"] for _, each in points)
+    mean = sum(value * each["seconds"] for value, each in points) / seconds if seconds else None
+    peaks = [each["gpu_peak"] if name == "gpu" else value for value, each in points]
+    peak = max((each for each in peaks if each is not None), default=None)
+    now = found["load"][name] if found["load"] else None
+    return name, figure(name, now), figure(name, mean), figure(name, peak)
 
 
-def _why_no_gpu_load(found: Mapping[str, Any]) -> str | None:
+def _why_no_gpu_load(found: ServerLoad) -> str | None:
     if not found["reporter"]:
         return (
             "the server did not get jetbridge:report_load=true from its flavor, so its GPU load is unknown."

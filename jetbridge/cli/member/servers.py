@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Mapping, Sequence
-from typing import Annotated, Any
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -14,11 +14,16 @@ from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.findings import exit_on_error, print_findings
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
-from jetbridge.cli.shared.own_servers import Server
+from jetbridge.cli.shared.own_servers import Others, Server, resolve
 from jetbridge.cli.shared.sentences import said
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.findings import Finding
 from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES, counted
+
+if TYPE_CHECKING:
+    from jetbridge.views.dry_run import DryRunView
+    from jetbridge.views.servers import ServerView
+    from jetbridge.views.verdicts import ServerExplanation, VerdictView
 
 MAX_HOSTS_SHOWN = 10
 
@@ -43,7 +48,7 @@ def servers(service: Service, as_json: Json = False) -> None:
     from jetbridge.cli.shared.output import print_json, print_table
 
     client = service.connect()
-    found = client.get("/jetbridge/v1/servers")["servers"]
+    found = client.servers.list()
     if as_json:
         print_json(found)
         return
@@ -56,10 +61,11 @@ def servers(service: Service, as_json: Json = False) -> None:
             _task(each),
             each.get("host"),
             each["flavor"],
-            each.get("user"),
+            each["user"],
             age(each["created_at"]),
-            *(figure(name, (each.get("load") or {}).get(name)) for name in ("gpu", "cpu")),
-            age(each.get("idle", {}).get("since")),
+            figure("gpu", each["load"]["gpu"]) if each["load"] else None,
+            figure("cpu", each["load"]["cpu"]) if each["load"] else None,
+            age(each["idle"]["since"]),
             each["held_as"],
             guest_state.state_label(each),
         )
@@ -68,10 +74,10 @@ def servers(service: Service, as_json: Json = False) -> None:
     print_table((*columns, "GPU-STATE"), rows, empty="there are no servers: make one with `jetbridge launch NAME`")
     explained = set()
     for each in found:
-        if sentence := each.get("sentence"):
+        if sentence := each["sentence"]:
             note(f"{cell(each['name'])}: {said(sentence)}")
             explained.add((each["id"], sentence["code"]))
-        if each.get("idle", {}).get("release_at"):
+        if each["idle"]["release_at"]:
             warn(cell(idle_notice(each)))
             explained.add((each["id"], "soon.idle"))
         for text in guest_state.notices(each):
@@ -81,17 +87,17 @@ def servers(service: Service, as_json: Json = False) -> None:
     print_current(client, explained)
 
 
-def _task(server: Mapping[str, Any]) -> str | None:
-    done = f"{server.get('progress')}%"
+def _task(server: ServerView) -> str | None:
+    done = f"{server['progress']}%"
     notes = {"waiting": "waits to copy", "running": f"copying, {done}", "volumes": f"copying a volume, {done}"}
-    note = notes.get(server.get("copy") or "")
+    note = notes.get(server["copy"] or "")
     return f"{server['task_state'] or 'attaching'} ({note})" if note else server["task_state"]
 
 
-def _state(server: Mapping[str, Any]) -> str:
+def _state(server: ServerView) -> str:
     from jetbridge.model.server import FULL_DISK
 
-    note = {"disks_only": " (released)", "without_gpus": " (without GPUs)"}.get(server.get("footprint", ""), "")
+    note = {"disks_only": " (released)", "without_gpus": " (without GPUs)"}.get(server["footprint"], "")
     return str(server["vm_state"]) + (" (host disk is full)" if server["fault"] == FULL_DISK else note)
 
 
@@ -107,9 +113,9 @@ def xml(service: Service, server: Server, as_json: Json = False) -> None:
       jetbridge xml my-server | grep -A4 hostdev
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import segment
 
-    result = service.connect().get(f"/jetbridge/v1/servers/{segment(server)}/xml")
+    client = service.connect()
+    result = client.servers.xml(resolve(client, server, Others.READ).id)
     if as_json:
         print_json(result)
         return
@@ -146,16 +152,15 @@ def explain(
       jetbridge explain --flavor gpu.large --count 4
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import segment
 
     if bool(server) == bool(flavor) or (server and (image or zone or count != 1)):
         raise CliError("give either SERVER, or --flavor and its options. See `jetbridge explain --help`", USAGE)
     client = service.connect()
     if not server:
-        query = {"flavor": flavor, "image": image, "count": str(count), "availability_zone": zone}
-        show_dry_run(client.get("/jetbridge/v1/dry-run", **query)["dry_run"], as_json=as_json)
+        dry_run = client.scheduler.dry_run(str(flavor), image=image, count=count, availability_zone=zone)
+        show_dry_run(dry_run, as_json=as_json)
         return
-    result = client.get(f"/jetbridge/v1/servers/{segment(server)}/verdicts")
+    result = client.servers.explain(resolve(client, server, Others.READ, deleted_too=True).id)
     if as_json:
         print_json(result)
         return
@@ -166,15 +171,15 @@ def explain(
         out.print(line, style=style or None, markup=False)
 
 
-def explanation(result: Mapping[str, Any]) -> Sequence[tuple[str, str]]:
+def explanation(result: ServerExplanation) -> Sequence[tuple[str, str]]:
     """Format the explanation as (line, style) pairs."""
-    place = f" on {result['host']}" if result.get("host") else ""
-    lines = [(said(result["sentence"]), "bold")] if result.get("sentence") else []
+    place = f" on {result['host']}" if result["host"] else ""
+    lines = [(said(result["sentence"]), "bold")] if result["sentence"] else []
     lines.append((f"{result['name']} ({result['server']}): {result['vm_state']}{place}", "bold"))
     if result["fault"]:
-        lines.append((f"fault: {result.get('details') or result['fault']}", "red"))  # the details are the whole message
+        lines.append((f"fault: {result['details'] or result['fault']}", "red"))  # the details are the whole message
     lines += guest_state.explanation_lines(result)
-    lines += [(f"warning: {text}", "yellow") for text in result.get("warnings", ())]
+    lines += [(f"warning: {text}", "yellow") for text in result["warnings"]]
     attempt = None
     attempts_with_a_fit = {verdict["attempt"] for verdict in result["verdicts"] if verdict["passed"]}
     for verdict in result["verdicts"]:
@@ -196,7 +201,7 @@ def explanation(result: Mapping[str, Any]) -> Sequence[tuple[str, str]]:
     return lines
 
 
-def _verdict_lines(verdict: Mapping[str, Any], *, advised: bool) -> list[tuple[str, str]]:
+def _verdict_lines(verdict: VerdictView, *, advised: bool) -> list[tuple[str, str]]:
     """Format one verdict: a group of hosts with the same filter result. ``advised`` includes its hint."""
     count = verdict["host_count"]
     hosts = "1 host" if count == 1 else f"{count} hosts"
@@ -224,13 +229,13 @@ def _verdict_lines(verdict: Mapping[str, Any], *, advised: bool) -> list[tuple[s
     return lines
 
 
-def show_dry_run(result: Mapping[str, Any], *, as_json: bool) -> None:
+def show_dry_run(result: DryRunView, *, as_json: bool) -> None:
     """Print at most one screen of text. Exit with 1 if the servers do not fit."""
     findings = [Finding.from_message(each) for each in result["findings"]]
     if as_json:
         print_json(result)
     else:
-        if sentence := said(result.get("sentence")):
+        if sentence := said(result["sentence"]):
             print(sentence)
         if result["fits"]:
             print(cell(result["summary"]))

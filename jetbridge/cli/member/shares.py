@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.own_servers import Others, resolve
 from jetbridge.cli.shared.service import Service, with_service
+
+if TYPE_CHECKING:
+    from jetbridge.views.shares import ShareView
 
 
 @with_service
@@ -31,31 +35,32 @@ def shares(
       jetbridge shares train --add imagenet --remove coco
     """
     from jetbridge.cli.shared.output import cell, note, print_json, print_table
-    from jetbridge.client.session import segment
 
     if (add or remove) and not server:
         raise CliError("--add and --remove need a server, as in `jetbridge shares SERVER --add NAME`", USAGE)
-    path = f"/jetbridge/v1/servers/{segment(server)}/shares" if server else "/jetbridge/v1/shares"
     client = service.connect()
-    for method, names in (("DELETE", remove), ("PUT", add)):
-        for name in names or ():
-            client.send(method, f"{path}/{segment(name)}", {})
-    found = client.get(path)["shares"]
+    if server:
+        uuid = resolve(client, server, Others.CHANGE if add or remove else Others.READ).id
+        for name in remove or ():
+            client.shares.remove(uuid, name)
+        for name in add or ():
+            client.shares.add(uuid, name)
+        found = client.shares.list(uuid)
+    else:
+        found = client.shares.list()
     if as_json:
         print_json(found)
         return
-    rows = [
-        (
-            one["name"],
-            "withdrawn" if one.get("available") is False else "writable" if one["writable"] else "read-only",
-            one["mount_point"],
-            one["description"] or None,
-        )
-        for one in found
-    ]
+    rows = [(one["name"], _access(one), one["mount_point"], one["description"] or None) for one in found]
     empty = f"server {server} has no share" if server else "no host offers a share to your project"
     print_table(("SHARE", "ACCESS", "MOUNTED AT", "DESCRIPTION"), rows, empty=empty)
     for one in (each for each in found if "mount_advice" in each):
         note(cell(f"{one['name']}: {one['mount_advice']}"))
     if add or remove:
         note("this applies at the server's next start, or after `openstack server reboot`")
+
+
+def _access(share: ShareView) -> str:
+    if "available" in share and not share["available"]:
+        return "withdrawn"
+    return "writable" if share["writable"] else "read-only"

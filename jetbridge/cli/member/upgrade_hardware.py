@@ -6,9 +6,9 @@ from typing import Annotated
 
 import typer
 
-from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared.firmware import Firmware
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.own_servers import Others, Server, find
 from jetbridge.cli.shared.service import Service, with_service
 
 
@@ -42,14 +42,13 @@ def upgrade_hardware(
       jetbridge upgrade-hardware train --firmware uefi
     """
     from jetbridge.cli.shared.output import cell, print_json
-    from jetbridge.client.session import segment
 
     client = service.connect()
-    before = client.get(f"/jetbridge/v1/servers/{segment(server)}")["server"]
+    before = find(client, server, Others.CHANGE)
     wanted = {name: value for name, value in (("version", to), ("firmware", firmware)) if value is not None}
     action = {"jetbridge:upgradeHardware": wanted or None}
-    client.post(f"/compute/v2.1/servers/{before['id']}/action", action)
-    after = client.get(f"/jetbridge/v1/servers/{before['id']}")["server"]
+    client.servers.action(before["id"], action)
+    after = client.servers.show(before["id"])
     if as_json:
         print_json(after)
         return
@@ -58,7 +57,7 @@ def upgrade_hardware(
             f"The disk of server {cell(after['name'])} is still being checked. See `openstack server event list`."
         )
         return
-    is_same = all(after.get(name) == before.get(name) for name in ("hardware_version", "firmware"))
+    is_same = after["hardware_version"] == before["hardware_version"] and after["firmware"] == before["firmware"]
     when = "already" if is_same else "from its next start or reboot"
     and_firmware = f" and {firmware.upper()}" if firmware else ""
     typer.echo(f"Server {cell(after['name'])} has hardware version {after['hardware_version']}{and_firmware} {when}.")

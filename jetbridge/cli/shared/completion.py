@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-import os
-from dataclasses import replace
-from pathlib import Path
+from collections.abc import Callable
+from typing import TYPE_CHECKING
 
 from jetbridge.cli.shared.failures import CliError
+
+if TYPE_CHECKING:
+    from jetbridge.client.api import Client
 
 STATUSES = ("available", "claimed", "allocated", "unclaimable", "unavailable", "removed", "deleted")
 """The statuses of a device, in lifecycle order."""
@@ -18,28 +20,23 @@ _TIMEOUT_SECONDS = 1.0
 
 
 def hosts(incomplete: str) -> list[str]:
-    return [name for name in _names("/jetbridge/v1/hosts", "hosts", "host") if name.startswith(incomplete)]
+    return _names(incomplete, lambda client: [each["host"] for each in client.hosts.list()])
 
 
 def servers(incomplete: str) -> list[str]:
-    return [name for name in _names("/jetbridge/v1/servers", "servers", "name") if name.startswith(incomplete)]
+    return _names(incomplete, lambda client: [each["name"] for each in client.servers.list()])
 
 
 def statuses(incomplete: str) -> list[str]:
     return [status for status in (*STATUSES, *CONDITIONS) if status.startswith(incomplete)]
 
 
-def _names(path: str, collection: str, key: str) -> list[str]:
+def _names(incomplete: str, read: Callable[[Client], list[str]]) -> list[str]:
     from jetbridge.client.connection import connect
 
     try:
-        folder = os.environ.get("JETBRIDGE_STATE_DIR")
-        client = connect(
-            os.environ.get("JETBRIDGE_URL"),
-            Path(folder) if folder else None,
-            os.environ.get("JETBRIDGE_USER"),
-            os.environ.get("JETBRIDGE_PASSWORD"),
-        )
-        return [entry[key] for entry in replace(client, seconds=_TIMEOUT_SECONDS).get(path)[collection]]
+        client = connect()
+        client.seconds = _TIMEOUT_SECONDS
+        return [name for name in read(client) if name.startswith(incomplete)]
     except CliError:
         return []

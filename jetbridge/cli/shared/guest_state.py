@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from jetbridge.views.guests import GuestGpu, GuestState, GuestStatus
+    from jetbridge.views.servers import ServerView
 
 _STYLES = {
     "ready": "green",
@@ -15,21 +18,21 @@ _STYLES = {
 }
 
 
-def state_label(server: Mapping[str, Any]) -> str | None:
-    state = server.get("gpu_state")
+def state_label(server: GuestState) -> str | None:
+    state = server["gpu_state"]
     return _label(state) if state else None
 
 
-def gpus_with_cuda(server: Mapping[str, Any], gpus: str) -> str:
+def gpus_with_cuda(server: GuestState, gpus: str) -> str:
     """Add the CUDA version to the names of a server's GPUs, if its guest has checked it."""
-    return f"{gpus} (CUDA {server['cuda_version']})" if gpus and server.get("cuda_version") else gpus
+    return f"{gpus} (CUDA {server['cuda_version']})" if gpus and server["cuda_version"] else gpus
 
 
-def notices(server: Mapping[str, Any]) -> list[str]:
+def notices(server: ServerView) -> list[str]:
     """Return what a list of servers says below its table: the worst GPU fault, failed recipes, and warnings."""
-    failed = [each for each in server.get("recipes", ()) if each["state"] == "failed"]
-    found = [each["message"] for each in (*failed, *server.get("guest_warnings", ()))]
-    state = server.get("gpu_state")
+    failed = [each for each in server["recipes"] if each["state"] == "failed"]
+    found = [each["message"] for each in (*failed, *server["guest_warnings"])]
+    state = server["gpu_state"]
     if state and state["state"] in ("no_driver", "unusable") and state["message"] not in found:
         affected = [each for each in state["gpus"] if each["code"] == state["code"]]
         subject = f"{len(affected)} of {len(state['gpus'])} GPUs" if len(state["gpus"]) > 1 else "GPU"
@@ -37,37 +40,38 @@ def notices(server: Mapping[str, Any]) -> list[str]:
     return [f"server {server['name']}: {text}" for text in found]
 
 
-def is_unexplained(server: Mapping[str, Any]) -> bool:
+def is_unexplained(server: GuestState) -> bool:
     """Return whether the server runs, and the state of its GPUs is unknown."""
-    state = server.get("gpu_state")
+    state = server["gpu_state"]
     return bool(state and state["state"] == "unknown" and state["code"] != "not-running")
 
 
-def explanation_lines(server: Mapping[str, Any]) -> list[tuple[str, str]]:
+def explanation_lines(server: GuestState) -> list[tuple[str, str]]:
     """Format each GPU, recipe and warning as (line, style) pairs. GPUs with the same next step share it."""
-    by_message: dict[str, list[Mapping[str, Any]]] = {}
-    for gpu in (server.get("gpu_state") or {}).get("gpus", ()):
-        by_message.setdefault(gpu["message"], []).append(gpu)
+    by_message: dict[str, list[GuestGpu]] = {}
+    if state := server["gpu_state"]:
+        for gpu in state["gpus"]:
+            by_message.setdefault(gpu["message"], []).append(gpu)
     lines = []
     for message, gpus in by_message.items():
         lines += [(f"GPU {_name(each)}: {_label(each)}", _STYLES.get(each["state"], "")) for each in gpus]
         if gpus[0]["state"] != "ready":
             lines.append((f"  {message}", "cyan"))
-    if server.get("cuda_version"):
+    if server["cuda_version"]:
         lines.append((f"CUDA: {server['cuda_version']}", "green"))
-    if server.get("pytorch_install"):
+    if server["pytorch_install"]:
         lines.append((f"PyTorch: {server['pytorch_install']}", ""))
-    for recipe in server.get("recipes", ()):
+    for recipe in server["recipes"]:
         lines.append((f"recipe {recipe['name']}: {_label(recipe)}", _STYLES.get(recipe["state"], "")))
         if recipe["state"] != "done" and recipe["message"] not in by_message:
             lines.append((f"  {recipe['message']}", "cyan"))
-    return lines + [(f"warning: {each['message']}", "yellow") for each in server.get("guest_warnings", ())]
+    return lines + [(f"warning: {each['message']}", "yellow") for each in server["guest_warnings"]]
 
 
-def _label(state: Mapping[str, Any]) -> str:
-    return str(state["state"]).replace("_", " ")
+def _label(state: GuestStatus) -> str:
+    return state["state"].replace("_", " ")
 
 
-def _name(gpu: Mapping[str, Any]) -> str:
+def _name(gpu: GuestGpu) -> str:
     place = f" at {gpu['guest_address']} in the guest" if gpu["guest_address"] else ""
     return f"{gpu['product_name']}{place}"

@@ -14,7 +14,6 @@ import typer
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, CliError
 from jetbridge.cli.shared.output import cell, note
-from jetbridge.cli.shared.prompts import agrees
 from jetbridge.cli.shared.sentences import local_time
 from jetbridge.reasons import some
 
@@ -150,6 +149,8 @@ def _without_a_list(client: Client, name: str, others: Others, yes: bool) -> Res
 
 
 def _with_consent(server: ServerView, others: Others, yes: bool) -> Resolved:
+    from jetbridge.cli.shared.prompts import agrees
+
     note(f"server {cell(server['name'])} belongs to {_owner(server)}. Its ID is {server['id']}")
     if others is Others.CHANGE and not agrees("Continue with that server?", yes, default=False):
         raise CliError("nothing was changed")

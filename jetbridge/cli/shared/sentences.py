@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
+from typing import TYPE_CHECKING
 
 from jetbridge.cli.shared.failures import FAILURE, CliError
 from jetbridge.cli.shared.output import cell
 
+if TYPE_CHECKING:
+    from jetbridge.views.sentences import SentenceView
+    from jetbridge.views.servers import ServerView
 
-def said(sentence: Mapping[str, Any] | None, *, advice: bool = True) -> str:
-    """Return a sentence on one line, or "" for None, which an older service gives."""
+
+def said(sentence: SentenceView | None, *, advice: bool = True) -> str:
+    """Return a sentence on one line, or "" for None."""
     if not sentence:
         return ""
     text = "".join(part if isinstance(part, str) else local_time(part["time"]) for part in sentence["parts"])
@@ -30,7 +33,7 @@ def local_time(timestamp: str) -> str:
     return f"{moment:%H:%M} on {moment.day} {moment:%b}"
 
 
-def refusal(detail: str, sentence: Mapping[str, Any] | None, code: int = FAILURE) -> CliError:
+def refusal(detail: str, sentence: SentenceView | None, code: int = FAILURE) -> CliError:
     """Return an error that shows the sentence, and then the detail."""
     return CliError(detail, code, sentence=sentence)
 
@@ -43,12 +46,5 @@ def text_of(error: CliError) -> str:
     return f"{headline}\ndetail: {error.message}" if headline else error.message
 
 
-def failure(action: Mapping[str, Any]) -> CliError | None:
-    """Return the error of an entry of ``os-instance-actions``, or None if it has not failed."""
-    message = action["message"] or ""
-    if not action.get("jetbridge:failed", message.startswith("Error")):  # an older service has only the message
-        return None
-    detail = message.removeprefix("Error: ")
-    if detail.endswith("..."):
-        detail += f" See `jetbridge explain {action['instance_uuid']}`"
-    return refusal(detail, action.get("jetbridge:sentence"))
+def is_waiting(server: ServerView) -> bool:
+    return server["sentence"] is not None and server["sentence"]["code"].startswith("waiting.")

@@ -3,29 +3,30 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 import typer
 
-from jetbridge.cli.shared import own_servers
-from jetbridge.cli.shared.failures import UNREACHABLE, CliError
+from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell, warn
-from jetbridge.cli.shared.sentences import said
+from jetbridge.cli.shared.sentences import is_waiting, said
+from jetbridge.client.waiting import BOOTING, Waiter
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.servers import ServerDetail, ServerView
 
-FIRST_PAUSE, LONGEST_PAUSE = 0.1, 5.0
 PATIENCE_SECONDS = 3.0
-OUTAGE_SECONDS = 600.0
-"""How long the service may be unreachable. A wait of days must outlast a restart, or a laptop's change of network."""
+STILL_WAITING = "Still waiting. Ctrl-C does not cancel the request; `jetbridge list` shows its state."
 SSH_SECONDS = 600.0
 REPORT_SECONDS = 90.0
 """A guest whose SSH has answered for this long without a first report will send none."""
 MOVING = ("waiting", "running")
 """The values of a server's ``copy`` while its disks go to another host."""
+MOVE_EVENT = "compute_move_disks"
+"""As in ``model.workflow``, which is too slow to import for a command."""
 
 
 class NoTunnel(CliError):
@@ -36,57 +37,70 @@ def tell(text: str) -> None:
     typer.echo(cell(text), err=True)
 
 
-def views(client: Client, uuid: str) -> Iterator[Any]:
-    """Yield the server's view for ever. The pauses grow with the time that has passed."""
-    began, unreachable_since = time.monotonic(), None
-    while True:
+class Watcher(Waiter):
+    """Waits as the client does, and reports the progress. ``patience`` is shown if a wait takes a while."""
+
+    def __init__(self, client: Client, uuid: str, patience: str = STILL_WAITING) -> None:
+        super().__init__(client.servers, client.queue, uuid)
+        self._patience = patience
+        self._began = time.monotonic()
+        self._told_busy = False
+
+    def until_settled(self) -> ServerDetail:
+        polled, began = self.views(), time.monotonic()
+        told_place, told_patience = None, False
+        while (server := next(polled))["task_state"] is not None:
+            if server["copy"] in MOVING:
+                _follow_copy(polled, server)
+            elif is_waiting(server) and (sentence := server["sentence"]):
+                place = sentence["code"], sentence["fields"].get("position")  # the expected start moves too often
+                if place != told_place:
+                    told_place = place
+                    tell(said(sentence, advice=False))
+            if not told_patience and (told_place or time.monotonic() - began > PATIENCE_SECONDS):
+                told_patience = True
+                tell(self._patience)
+        return server
+
+    def run(self, action: Mapping[str, Any], *, wait: bool = True) -> ServerDetail:
         try:
-            server = own_servers.show(client, uuid)
-        except CliError as error:
-            if error.code != UNREACHABLE:
-                raise
-            if unreachable_since is None:
-                unreachable_since = time.monotonic()
-                warn("the service does not answer. Your request stays, and this command keeps trying")
-            elif time.monotonic() - unreachable_since > OUTAGE_SECONDS:
-                raise
-        else:
-            unreachable_since = None
-            yield server
-        time.sleep(min(max((time.monotonic() - began) / 10, FIRST_PAUSE), LONGEST_PAUSE))
+            return super().run(action, wait=wait)
+        except KeyboardInterrupt:
+            typer.echo(err=True)
+            tell("The request stays, and keeps any place in the queue. `jetbridge list` shows its state.")
+            raise
+
+    def on_outage(self) -> None:
+        warn("the service does not answer. Your request stays, and this command keeps trying")
+
+    def on_busy(self) -> None:
+        if not self._told_busy and time.monotonic() - self._began > PATIENCE_SECONDS:
+            self._told_busy = True
+            tell("The server is busy with an earlier request, and is stopped after that.")
+
+    def on_cancelled(self) -> None:
+        tell("The server has left the queue.")
+
+    def on_outcome(self, outcome: Mapping[str, Any], before: ServerView, after: ServerView | None) -> None:
+        if outcome["message"]:
+            tell(outcome["message"])
+        elif after and after.get("host") != before.get("host"):
+            tell(f"The server moved from host {cell(before['host'])} to {cell(after['host'])}.")
+        elif after and any(each["event"] == MOVE_EVENT for each in outcome.get("events", ())):
+            tell("The server moved to another host.")
 
 
-def queue_entry(client: Client, uuid: str) -> Any:
-    """Return the server's request in the queue, or None."""
-    return next((each for each in client.get("/jetbridge/v1/queue")["queue"] if each["server_id"] == uuid), None)
+def views(client: Client, uuid: str) -> Iterator[ServerDetail]:
+    """Yield the server's view for ever."""
+    return Watcher(client, uuid).views()
 
 
-def is_waiting(server: Any) -> bool:
-    return str((server.get("sentence") or {}).get("code")).startswith("waiting.")
+def until_settled(client: Client, uuid: str, patience: str) -> ServerDetail:
+    """Return the server's view once its operation has ended."""
+    return Watcher(client, uuid, patience).until_settled()
 
 
-def until_settled(client: Client, uuid: str, patience: str) -> Any:
-    """Return the server's view once its operation has ended. ``patience`` is shown if that takes a while."""
-    polled, began = views(client, uuid), time.monotonic()
-    told_place, told_patience = None, False
-    while (server := next(polled))["task_state"] is not None:
-        if server.get("copy") in MOVING:
-            _follow_copy(polled, server)
-        elif is_waiting(server) and (place := _place(server["sentence"])) != told_place:
-            told_place = place
-            tell(said(server["sentence"], advice=False))
-        if not told_patience and (told_place or time.monotonic() - began > PATIENCE_SECONDS):
-            told_patience = True
-            tell(patience)
-    return server
-
-
-def _place(sentence: Any) -> tuple[Any, ...]:
-    """The expected start is left out, because it can move with every forecast."""
-    return sentence["code"], sentence["fields"].get("position")
-
-
-def _follow_copy(polled: Iterator[Any], server: Any) -> None:
+def _follow_copy(polled: Iterator[ServerView], server: ServerView) -> None:
     """Show the progress of a start that moves its server, until the copy has ended."""
     from jetbridge.cli.shared.transfer import bar
 
@@ -97,11 +111,11 @@ def _follow_copy(polled: Iterator[Any], server: Any) -> None:
             advance(server["progress"])
 
 
-def until_reported(client: Client, uuid: str) -> Any:
+def until_reported(client: Client, uuid: str) -> ServerDetail:
     """Return the server's view once its guest has booted and run its recipes, or turns out to report nothing."""
     polled, told = views(client, uuid), None
     answered_at = None
-    while (readiness := (server := next(polled))["readiness"])["state"] in ("starting", "installing"):
+    while (readiness := (server := next(polled))["readiness"])["state"] in BOOTING:
         if readiness["message"] != told:
             told = readiness["message"]
             tell(told)

@@ -8,7 +8,9 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from jetbridge.client.resources import COMPUTE, V1, Resource
+from jetbridge.client.resources.queue import Queue
 from jetbridge.client.session import segment
+from jetbridge.client.waiting import Waiter
 
 if TYPE_CHECKING:
     from jetbridge.views.deadlines import DeadlineList, DeadlineView
@@ -56,6 +58,30 @@ class Servers(Resource):
     def journey(self, uuid: str) -> ServerJourneys:
         result: ServerJourneys = self._session.get(f"{_path(uuid)}/journey")
         return result
+
+    # These wait. After ``timeout`` seconds they raise ``WaitTimeout``, and the request stays.
+
+    def wait(self, uuid: str, *, ready: bool = False, timeout: float | None = None) -> ServerDetail:
+        """Wait until a new or starting server runs. Raises ``ClientError`` if it fails, or stays stopped.
+
+        ``ready`` also waits for its guest's boot and recipes.
+        """
+        waiter = self._waiter(uuid, timeout)
+        return waiter.until_ready() if ready else waiter.until_running()
+
+    def run(self, uuid: str, action: Mapping[str, Any], *, timeout: float | None = None) -> ServerDetail:
+        """Run an action to its end. Raises ``ClientError`` if it is refused or fails."""
+        return self._waiter(uuid, timeout).run(action)
+
+    def stop(self, uuid: str, *, timeout: float | None = None) -> ServerDetail:
+        """Take a server out of the queue, shut it down and give back its GPUs, as `jetbridge stop` does."""
+        waiter = self._waiter(uuid, timeout)
+        server = waiter.leave_queue()
+        server = waiter.shut_down(server)
+        return waiter.release(server)
+
+    def _waiter(self, uuid: str, timeout: float | None) -> Waiter:
+        return Waiter(self, Queue(self._session), uuid, timeout)
 
     # Load and time limits. A duration is a text such as "8h".
 

@@ -4,12 +4,13 @@
 class _Dongle(DeviceKind):
     _t = tables.dongles.c
 
-    field, owner = "dongles", _t.instance_uuid
+    owner = _t.instance_uuid
     in_use = sa.exists().where(_t.compute_node_id == _n.id, _t.instance_uuid.is_not(None))
 
-    def of_servers(self, conn, uuids):
-        for row in conn.execute(tables.dongles.select().where(self._t.instance_uuid.in_(uuids))):
-            yield row.instance_uuid, {"held_as": row.address}
+    def add_to_views(self, conn, views):
+        for row in conn.execute(tables.dongles.select().where(self._t.instance_uuid.in_(list(views)))):
+            views[row.instance_uuid]["dongles"].append({"held_as": row.address})
+            views[row.instance_uuid]["held_as"].append(row.address)
 
     def counts(self, conn, only):
         for row in conn.execute(tables.dongles.select()):
