@@ -72,7 +72,7 @@ class Sentence:
         return {
             "code": self.code,
             "text": self.text(),
-            "parts": [{"time": _stored(part)} if isinstance(part, datetime) else part for part in self.parts],
+            "parts": [{"time": str(_stored(part))} if isinstance(part, datetime) else part for part in self.parts],
             "advice": self.advice,
             "remedy": self.remedy,
             "command": self.command,

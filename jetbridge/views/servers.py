@@ -29,7 +29,7 @@ class ServerVgpu(TypedDict):
 
 
 class ServerAccelerator(TypedDict):
-    arq: str
+    arq: str | None
     """The ID of the accelerator request."""
     profile: str
     held_as: str | None
@@ -57,9 +57,14 @@ class LoginOfferView(TypedDict):
     message: str
 
 
-class ServerView(ServerDevices, LoadSummary, GuestState):
-    """Only admins see ``host`` and ``domain``."""
+class ServerLocation(TypedDict):
+    """Only admins see these."""
 
+    host: NotRequired[str | None]
+    domain: NotRequired[str]
+
+
+class ServerView(ServerDevices, ServerLocation, LoadSummary, GuestState):
     id: str
     name: str
     project_id: str
@@ -84,8 +89,6 @@ class ServerView(ServerDevices, LoadSummary, GuestState):
     user_id: str
     user: str
     project: str
-    host: NotRequired[str | None]
-    domain: NotRequired[str]
 
 
 class ServerList(TypedDict):

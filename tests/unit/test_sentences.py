@@ -8,7 +8,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from jetbridge.cli.shared.sentences import failure, said, text_of
+from jetbridge.cli.shared.sentences import said, text_of
+from jetbridge.client.waiting import failure
 from jetbridge.sentences import Sentence, wording
 from jetbridge.sentences.sentence import WORDS
 from tests.plain_words import jargon

@@ -37,7 +37,7 @@ from jetbridge.model.span import Span
 from jetbridge.model.workflow import AWAIT_COPY, COPY_STEPS, FETCH_VOLUMES
 from jetbridge.steps.firmware import server_firmware
 from jetbridge.views.journeys import ServerJourneys
-from jetbridge.views.servers import ServerList, ServerResult, ServerView, ServerXml
+from jetbridge.views.servers import ServerList, ServerLocation, ServerResult, ServerView, ServerXml
 from jetbridge.views.verdicts import ServerExplanation, VerdictView
 
 router = APIRouter(prefix=f"{PREFIX}/servers")
@@ -63,7 +63,8 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
 
     def view(server: Server) -> ServerView:
         uuid = server.uuid
-        shown: ServerView = {
+        location: ServerLocation = {"host": server.host, "domain": server.domain_name} if shows_host else {}
+        return {
             "id": uuid,
             "name": server.display_name,
             "project_id": server.project_id,
@@ -80,6 +81,7 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
             "rescue_image_id": server.rescue_image,
             "login": view_of(server.login_offer, uuid) if server.login_offer else None,
             **devices[uuid],
+            **location,
             "copy": copies.get(uuid),
             **loads[uuid],
             **guests[uuid],
@@ -88,10 +90,6 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
             "user": names.users.get(server.user_id, server.user_id),
             "project": names.projects.get(server.project_id, server.project_id),
         }
-        if shows_host:
-            shown["host"] = server.host
-            shown["domain"] = server.domain_name
-        return shown
 
     return [view(server) for server in found]
 

@@ -16,9 +16,9 @@ from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
 from jetbridge.cli.shared.progress import POLL_SECONDS, progress_bar, wait_for_action
 from jetbridge.cli.shared.prompts import confirm
-from jetbridge.cli.shared.sentences import failure
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.resources import COMPUTE
+from jetbridge.client.waiting import failure
 from jetbridge.reasons import counted
 
 if TYPE_CHECKING:

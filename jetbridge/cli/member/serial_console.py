@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING
 
-from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared.failures import UNREACHABLE, CliError
+from jetbridge.cli.shared.own_servers import Server
 from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:

@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Annotated, Any, NamedTuple
 
 import typer
 
-from jetbridge.cli.member.servers import Server
 from jetbridge.cli.shared import completion, own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.own_servers import Server
 from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:

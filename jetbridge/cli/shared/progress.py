@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
-from jetbridge.cli.shared.sentences import failure
 from jetbridge.client.resources import COMPUTE
+from jetbridge.client.waiting import failure
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
