@@ -21,6 +21,7 @@ from jetbridge.pci.iommu import Reports, companions_of
 from jetbridge.pci.rom import ROM_FIX
 from jetbridge.reasons import counted, some
 from jetbridge.rpc import replies
+from jetbridge.views.diagnosis import DoctorDevice
 from jetbridge.virt.apparmor import GuestRules
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.connection import HostFiles
@@ -55,7 +56,7 @@ def examine(configured: Machine, probe: Probe, folders: Folders | None = None) -
     findings = [each for each in lint([machine]) if each.severity is ERROR or not each.code.startswith(_NON_HOST_CODES)]
     findings += certificate_findings(machine.settings)
     findings += network_findings(machine.name, probe.network_problems)
-    devices = [
+    devices: list[DoctorDevice] = [
         {
             "address": report["address"],
             "ids": ids_of(report),

@@ -50,7 +50,8 @@ def diagnosis_handlers(host: AgentHost) -> dict[str, Handler]:
         return describe_hardware(files, held or untested_functions(files, configured), guest)
 
     def probe_network(context: RequestContext, payload: Payload) -> replies.NetworkProbe:
-        return {"steps": [asdict(step) for step in host.connection.routing.probe()]}
+        steps = host.connection.routing.probe()
+        return {"steps": [{"name": step.name, "passed": step.passed, "result": step.result} for step in steps]}
 
     def network_refusals(context: RequestContext, payload: Payload) -> replies.NetworkRefusals:
         return {"refusals": [asdict(each) for each in host.connection.routing.refusals()]}

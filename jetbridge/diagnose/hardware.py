@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Any
 
 from jetbridge.errors import JetbridgeError
 from jetbridge.pci.assessment import is_for_compute
 from jetbridge.pci.bars import parse_bars
 from jetbridge.rpc import replies
+from jetbridge.views.diagnosis import FunctionDetails, FunctionSummary
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.device_state import responds
@@ -81,7 +81,7 @@ def _address_of(files: HostFiles, device: str) -> str | None:
     return parents[-1] if parents else None
 
 
-def _function(files: HostFiles, address: str) -> dict[str, Any]:
+def _function(files: HostFiles, address: str) -> FunctionDetails:
     folder = f"{PCI_DEVICES}/{address}"
     group = _link_name(files, f"{folder}/iommu_group")
     group_folder = f"/sys/kernel/iommu_groups/{group}"
@@ -101,7 +101,7 @@ def _function(files: HostFiles, address: str) -> dict[str, Any]:
     }
 
 
-def _summary(files: HostFiles, address: str) -> dict[str, str | None]:
+def _summary(files: HostFiles, address: str) -> FunctionSummary:
     identity = _identity(files, address)
     return {
         "address": address,

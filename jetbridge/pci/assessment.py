@@ -19,6 +19,7 @@ from jetbridge.pci.names import class_name
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.usage import GPU_USES, Usage, UseKind
 from jetbridge.reasons import some
+from jetbridge.views.scan import ScanConcern
 
 _DISPLAY, _ACCELERATOR = "0x03", "0x12"
 _INFINIBAND = ("0x0207", "0x0c06")
@@ -47,8 +48,9 @@ class Concern(NamedTuple):
     problem: Problem
     caution: str | None = None
 
-    def to_json(self) -> dict[str, str]:
-        return {"severity": str(self.severity), **self.problem._asdict()}
+    def to_json(self) -> ScanConcern:
+        code, cause, fix = self.problem
+        return {"severity": self.severity.value, "code": code, "cause": cause, "fix": fix}
 
 
 class Facts(NamedTuple):

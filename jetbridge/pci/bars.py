@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
+from jetbridge.views.diagnosis import BarView
+
 BAR_COUNT = 6
 """Later lines of the file are the ROM, the VFs' BARs and a bridge's windows."""
 
@@ -33,7 +35,7 @@ class Bar:
     def is_assigned(self) -> bool:
         return self.start != 0 and not self.flags & (_DISABLED | _UNSET)
 
-    def to_json(self) -> dict[str, object]:
+    def to_json(self) -> BarView:
         return {
             "index": self.index,
             "start": hex(self.start),

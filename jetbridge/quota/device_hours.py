@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, time, timedelta
+from typing import get_args
 
 from jetbridge.db.holdings import Holding
 from jetbridge.db.load import BusyTime
+from jetbridge.views.usage import Grouping
 
 DAY = "day"
 FIELDS = {
@@ -17,7 +19,7 @@ FIELDS = {
     "class": "resource_class",
     "server": "instance_uuid",
 }
-GROUPINGS = (*FIELDS, DAY)
+GROUPINGS: tuple[Grouping, ...] = get_args(Grouping)
 
 
 def device_hours(

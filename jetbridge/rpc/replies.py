@@ -1,11 +1,18 @@
 """The reply types of RPC calls. ``payloads.METHODS`` assigns them to methods.
 
 A caller ignores fields that it does not know. Removing or changing a field increments the method's major version.
+This also applies to the views in a reply, which the API passes on unchanged.
 """
 
 from typing import Any, NotRequired
 
 from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
+
+from jetbridge.views.devices import DeviceReplacement
+from jetbridge.views.diagnosis import DoctorDevice, FunctionDetails, NetworkProbeStep
+from jetbridge.views.dry_run import DryRunPlacement
+from jetbridge.views.findings import FindingView
+from jetbridge.views.scan import ScannedFunctionView
 
 
 class Done(TypedDict):
@@ -22,17 +29,10 @@ class MoveDestination(TypedDict):
     allocation: dict[str, dict[str, int]]
 
 
-class ServersOnHost(TypedDict):
-    host: str
-    servers: int
-    text: str  # why the host was first chosen
-    weigher: str | None
-
-
 class DryRun(TypedDict):
     placeable: int
-    placements: list[ServersOnHost]
-    findings: list[dict[str, str]]  # from Finding.to_message
+    placements: list[DryRunPlacement]
+    findings: list[FindingView]
 
 
 class PlannedMove(TypedDict):
@@ -122,13 +122,8 @@ class Filters(TypedDict):
     ignored_properties: dict[str, str]
 
 
-class Replacement(TypedDict):
-    old: str | None
-    new: str | None
-
-
 class Replacements(TypedDict):
-    replaced: list[Replacement]
+    replaced: list[DeviceReplacement]
 
 
 class ConsoleKinds(TypedDict):
@@ -204,7 +199,7 @@ class DiskUsage(TypedDict):
 
 
 class Scan(TypedDict):
-    functions: list[dict[str, Any]]
+    functions: list[ScannedFunctionView]
 
 
 class HostRoutes(TypedDict):
@@ -215,12 +210,12 @@ class HostRoutes(TypedDict):
 class Examination(TypedDict):
     host: str
     checks: dict[str, str]
-    devices: list[dict[str, Any]]
-    findings: list[dict[str, str]]  # from Finding.to_message
+    devices: list[DoctorDevice]
+    findings: list[FindingView]
 
 
 class NetworkProbe(TypedDict):
-    steps: list[dict[str, Any]]  # the fields of ProbeStep
+    steps: list[NetworkProbeStep]
 
 
 class NetworkRefusals(TypedDict):
@@ -229,7 +224,7 @@ class NetworkRefusals(TypedDict):
 
 class Hardware(TypedDict):
     machine: dict[str, str]
-    functions: dict[str, dict[str, Any]]  # by PCI address or mdev UUID
+    functions: dict[str, FunctionDetails]  # by PCI address or mdev UUID
     kernel_messages: list[str]
     qemu_messages: list[str]
 

@@ -1,6 +1,6 @@
 """The plan and the progress of a host's drain."""
 
-from typing import Literal, NotRequired
+from typing import Literal
 
 from typing_extensions import TypedDict
 
@@ -18,8 +18,8 @@ class PlannedServerMove(PlannedMove):
     status: str
     flavor: str
     restarts: bool
-    is_starting: NotRequired[bool]
-    """Its start goes on at the destination. A drain that an earlier release began lacks this."""
+    is_starting: bool
+    """Its start goes on at the destination."""
 
 
 class PlannedVolumeMove(PlannedMove):

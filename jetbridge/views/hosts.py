@@ -8,11 +8,12 @@ from jetbridge.views.space import SpaceView
 
 
 class HostFacts(TypedDict):
+    """A host without its state and devices, which the console shows in another form."""
+
     id: int
     uuid: str
     host: str
     hypervisor_type: str
-    state: Literal["up", "down"]
     status: Literal["enabled", "disabled"]
     forced_down: bool
     disabled_reason: str | None
@@ -32,11 +33,12 @@ class HostFacts(TypedDict):
     disk_gb_used: int
     space: SpaceView | None
     servers: int
-    devices: dict[str, int]
-    """Its PCI devices by status, or by the condition that keeps a free one from being offered."""
 
 
 class HostView(HostFacts):
+    state: Literal["up", "down"]
+    devices: dict[str, int]
+    """Its PCI devices by status, or by the condition that keeps a free one from being offered."""
     other_devices: dict[str, dict[str, int]]
     """Its other devices by kind and state."""
 

@@ -64,7 +64,7 @@ class HostLinks(TypedDict):
     other_versions: dict[str, list[str]]
     """The joined hosts whose agents differ from the API, by version."""
     problems: dict[str, str]
-    duplicates: dict[str, str]
+    duplicates: dict[str, str | None]
     """By host, the address of a second machine that has its credential."""
     never_connected: list[str]
     revoked: list[str]

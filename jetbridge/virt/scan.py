@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, field
+from dataclasses import dataclass, field
 from typing import Any
 
 from jetbridge.pci.assessment import Concern, Facts, assess, is_behind_vmd, is_for_compute, is_set_up_for_vgpus
@@ -14,6 +14,7 @@ from jetbridge.pci.device import DeviceType
 from jetbridge.pci.device_spec import DeviceSpec, parse_device_specs
 from jetbridge.pci.iommu import companions_of
 from jetbridge.pci.names import PRODUCTS, VENDORS, class_name
+from jetbridge.views.scan import ScanGroupMember, ScannedFunctionView, ScanSuggestion
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.nodedev import host_report, parse_node_device
@@ -38,6 +39,9 @@ class GroupMember:
     class_name: str
     driver: str | None
 
+    def to_json(self) -> ScanGroupMember:
+        return {"address": self.address, "ids": self.ids, "class_name": self.class_name, "driver": self.driver}
+
 
 @dataclass(frozen=True)
 class Suggestion:
@@ -53,6 +57,16 @@ class Suggestion:
     flavor: str
     caution: str | None = None
     companion_specs: list[str] = field(default_factory=list)  # for the other functions of a GPU's card
+
+    def to_json(self) -> ScanSuggestion:
+        return {
+            "alias_name": self.alias_name,
+            "device_spec": self.device_spec,
+            "alias": self.alias,
+            "flavor": self.flavor,
+            "caution": self.caution,
+            "companion_specs": self.companion_specs,
+        }
 
 
 @dataclass(frozen=True)
@@ -91,13 +105,24 @@ class ScannedFunction:
     def identity(self) -> Function:
         return Function(self.address, self.vendor_id, self.product_id, self.class_code.removeprefix("0x"))
 
-    def to_json(self) -> dict[str, Any]:
+    def to_json(self) -> ScannedFunctionView:
         """Return the JSON form used on the bus and in the API."""
         return {
-            **asdict(self),
+            "address": self.address,
+            "vendor_id": self.vendor_id,
+            "product_id": self.product_id,
+            "name": self.name,
+            "class_name": self.class_name,
+            "class_code": self.class_code,
             "dev_type": self.dev_type.value,
-            "group_members": [asdict(member) for member in self.group_members],
+            "numa_node": self.numa_node,
+            "driver": self.driver,
+            "iommu_group": self.iommu_group,
+            "group_members": [member.to_json() for member in self.group_members],
             "concerns": [concern.to_json() for concern in self.concerns],
+            "suggestion": None if self.suggestion is None else self.suggestion.to_json(),
+            "for_compute": self.for_compute,
+            "for_vgpus": self.for_vgpus,
             "warnings": list(self.warnings),
         }
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any, Literal
 
 from jetbridge.api.jetbridge import space
-from jetbridge.api.jetbridge.views import device_view, health_view, host_view
+from jetbridge.api.jetbridge.views import device_view, health_view, host_facts
 from jetbridge.api.services import ApiServices
 from jetbridge.db import (
     cleanings,
@@ -74,10 +74,8 @@ def _host_views(conn: Connection, hosts: Sequence[HostInventory]) -> list[dict[s
     views = []
     for host in hosts:
         used = usage.get(host.id, compute_nodes.Usage())
-        view = host_view(
-            nodes[host.id], used, agents.get(host.name), True, {}, errors.get(host.id), free.get(host.name)
-        )
-        views.append(view | {"state": host.state, "devices": model_counts([host])})
+        view = host_facts(nodes[host.id], used, agents.get(host.name), errors.get(host.id), free.get(host.name))
+        views.append({**view, "state": host.state, "devices": model_counts([host])})
     return views
 
 

@@ -5,24 +5,26 @@ from __future__ import annotations
 import logging
 import re
 from collections.abc import Mapping
-from datetime import datetime
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 from fastapi import APIRouter
 from pydantic import BeforeValidator, Field
 
 from jetbridge import limits
 from jetbridge.api.call import ComputeCall, ServicesOf
+from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.identity.routes import PrincipalOf
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import channels, deliveries
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid
 from jetbridge.model.sending import MAIL, Channel
 from jetbridge.sending import setup, targets, transport
+from jetbridge.views.channels import ChannelHealth, ChannelList, ChannelProject, ChannelResult, ChannelView
 
 logger = logging.getLogger(__name__)
 
@@ -67,15 +69,15 @@ class NewChannel(ChannelTest):
 router = APIRouter(prefix=f"{PREFIX}/channels")
 
 
-@router.get("", dependencies=[needs("jetbridge:channels:list")])
-def index(services: ServicesOf, names: NamesOf) -> Any:
+@router.get("", dependencies=[needs("jetbridge:channels:list")], **returns(ChannelList))
+def index(services: ServicesOf, names: NamesOf) -> ChannelList:
     """List the ``channels`` with their projects, their health and how many notices wait. Servers and URLs are secret."""
     with services.database.read() as conn:
         return {"channels": [_view(conn, each, names.projects) for each in channels.listing(conn)]}
 
 
-@router.put("/{name}", dependencies=[needs(UPDATE)])
-def put(name: Line, body: NewChannel, call: ComputeCall, names: NamesOf, caller: PrincipalOf) -> Any:
+@router.put("/{name}", dependencies=[needs(UPDATE)], **returns(ChannelResult))
+def put(name: Line, body: NewChannel, call: ComputeCall, names: NamesOf, caller: PrincipalOf) -> ChannelResult:
     """Send a test, and add or replace the channel if it arrives.
 
     The channel named ``mail`` takes ``mail`` and ``test_to``. Any other is a chat: it takes ``url``, and gets the
@@ -93,13 +95,13 @@ def put(name: Line, body: NewChannel, call: ComputeCall, names: NamesOf, caller:
     return {"channel": view, "has_links": services.settings.api_public_endpoint is not None}
 
 
-@router.post("/{name}/test", status_code=204, dependencies=[needs(UPDATE)])
+@router.post("/{name}/test", dependencies=[needs(UPDATE)], **returns_nothing())
 def send_test(name: Line, services: ServicesOf, body: ChannelTest = ChannelTest()) -> None:
     """Send a test, for mail to ``test_to``. A failure returns 409 with its cause."""
     setup.send_test(services.database, name, _recipient(body))
 
 
-@router.delete("/{name}", status_code=204, dependencies=[needs(UPDATE)])
+@router.delete("/{name}", dependencies=[needs(UPDATE)], **returns_nothing())
 def remove(name: Line, services: ServicesOf, caller: PrincipalOf) -> None:
     """Remove a channel, and the messages that wait for it. Users keep their addresses."""
     setup.remove(services.database, name)
@@ -107,7 +109,7 @@ def remove(name: Line, services: ServicesOf, caller: PrincipalOf) -> None:
     logger.info("User %a removed channel %s", caller.user_name, name)
 
 
-def summary(conn: Connection) -> list[dict[str, Any]]:
+def summary(conn: Connection) -> list[ChannelHealth]:
     """Return the part of the service's status."""
     return [_health(conn, each) for each in channels.listing(conn)]
 
@@ -131,21 +133,21 @@ def _target(name: str, body: NewChannel) -> targets.Target:
     return targets.Chat(body.url.strip())
 
 
-def _view(conn: Connection, channel: Channel, project_names: Mapping[str, str]) -> dict[str, Any]:
-    projects = [{"id": each, "name": project_names.get(each, each)} for each in channel.projects]
+def _view(conn: Connection, channel: Channel, project_names: Mapping[str, str]) -> ChannelView:
+    projects: list[ChannelProject] = [{"id": each, "name": project_names.get(each, each)} for each in channel.projects]
     return {**_health(conn, channel), "projects": projects, "for_admins": channel.for_admins}
 
 
-def _health(conn: Connection, channel: Channel) -> dict[str, Any]:
+def _health(conn: Connection, channel: Channel) -> ChannelHealth:
+    backlog = deliveries.backlog(conn, channel.name)
     return {
         "name": channel.name,
         "service": channel.service,
-        "sent_at": _time(channel.sent_at),
+        "sent_at": timestamp(channel.sent_at),
         "error": channel.error,
-        "failing_since": _time(channel.failing_since),
-        **vars(deliveries.backlog(conn, channel.name)),
+        "failing_since": timestamp(channel.failing_since),
+        "waiting": backlog.waiting,
+        "refused": backlog.refused,
+        "given_up": backlog.given_up,
+        "refusal": backlog.refusal,
     }
-
-
-def _time(moment: datetime | None) -> str | None:
-    return f"{moment:%Y-%m-%dT%H:%M:%SZ}" if moment else None

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter, Query
 
@@ -17,6 +16,7 @@ from jetbridge.api.jetbridge.hosts import SCAN_SECONDS
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.jetbridge.network_refusals import refusal_findings
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import compute_nodes, flavors, request_specs
 from jetbridge.errors import Invalid, JetbridgeError, NotFound, OverQuota
 from jetbridge.findings import ERROR, Finding
@@ -28,21 +28,25 @@ from jetbridge.model.waiting import longest_wait, wait_seconds
 from jetbridge.pci.parsing import nearest
 from jetbridge.quota import demand, resources
 from jetbridge.reasons import counted
+from jetbridge.rpc.bus import Payload
 from jetbridge.sentences import Sentence
+from jetbridge.views.diagnosis import DoctorReport, HardwareReport, HostRecording, NetworkProbeView
+from jetbridge.views.dry_run import DryRunOutcome, DryRunResult, DryRunView
+from jetbridge.views.findings import FindingView
 
 router = APIRouter(prefix=PREFIX)
 
 _INVALID = "request.invalid"
 
 
-@router.get("/dry-run", dependencies=[needs("jetbridge:servers:explain")])
+@router.get("/dry-run", dependencies=[needs("jetbridge:servers:explain")], **returns(DryRunResult))
 def dry_run(
     call: ComputeCall,
     flavor: str,
     image: str | None = None,
     count: Annotated[int, Query(ge=1, le=SERVERS.maximum)] = 1,
     availability_zone: str | None = None,
-) -> Any:
+) -> DryRunResult:
     """Find the hosts for ``count`` servers of a flavor without creating any.
 
     ``fits`` says whether all of them would start. If not, ``sentence`` says why. ``max_wait_seconds`` is the wait
@@ -59,12 +63,21 @@ def dry_run(
     waits = can_wait and wait_seconds(found) > 0
     if sentence and sentence.family == "busy" and longest:
         sentence = sentence.with_fields(remedy="queue", wait=format_duration(longest), unasked=waits)
-    result |= {"sentence": sentence.view() if sentence else None, "max_wait_seconds": longest, "waits": waits}
-    return {"dry_run": {"flavor": found.name, "count": count, "fits": not error, "summary": summary, **result}}
+    view: DryRunView = {
+        "flavor": found.name,
+        "count": count,
+        "fits": not error,
+        "summary": summary,
+        **result,
+        "sentence": sentence.view() if sentence else None,
+        "max_wait_seconds": longest,
+        "waits": waits,
+    }
+    return {"dry_run": view}
 
 
 def _obstacle(
-    call: Call, flavor: Flavor, image_id: str | None, zone: str | None, count: int, result: Mapping[str, Any]
+    call: Call, flavor: Flavor, image_id: str | None, zone: str | None, count: int, result: DryRunOutcome
 ) -> Sentence:
     """Return the sentence of a dry run that has failed."""
     if any(each["code"] == _INVALID for each in result["findings"]):
@@ -77,47 +90,59 @@ def _obstacle(
     return shortages.find(call.services, call.context, [spec])[0] or shortages.NO_ROOM
 
 
-@router.get("/hosts/{host}/doctor", dependencies=[needs("jetbridge:hosts:scan")])
-def doctor(call: ComputeCall, names: NamesOf, host: str) -> Any:
+@router.get("/hosts/{host}/doctor", dependencies=[needs("jetbridge:hosts:scan")], **returns(DoctorReport))
+def doctor(call: ComputeCall, names: NamesOf, host: str) -> DoctorReport:
     """Run the checks of ``jetbridge doctor`` on a host, and return its findings."""
     result = _call_agent(call, host, "doctor")
-    return {**result, "findings": [*result["findings"], *refusal_findings(call, names, host)]}
+    return {
+        "host": result["host"],
+        "checks": result["checks"],
+        "devices": result["devices"],
+        "findings": [*result["findings"], *refusal_findings(call, names, host)],
+    }
 
 
-@router.post("/hosts/{host}/network-probe", dependencies=[needs("jetbridge:hosts:scan")])
-def network_probe(call: ComputeCall, host: str) -> Any:
+@router.post("/hosts/{host}/network-probe", dependencies=[needs("jetbridge:hosts:scan")], **returns(NetworkProbeView))
+def network_probe(call: ComputeCall, host: str) -> NetworkProbeView:
     """Send packets from a scratch port of the routed network, as ``jetbridge doctor --probe`` does.
 
     Each of `steps` has a `name`, whether it `passed`, and its `result`.
     """
-    return _call_agent(call, host, "probe_network")
+    return {"steps": _call_agent(call, host, "probe_network")["steps"]}
 
 
-@router.get("/hosts/{host}/record", dependencies=[needs("jetbridge:hosts:scan")])
-def record(call: ComputeCall, host: str) -> Any:
+@router.get("/hosts/{host}/record", dependencies=[needs("jetbridge:hosts:scan")], **returns(HostRecording))
+def record(call: ComputeCall, host: str) -> HostRecording:
     """Record a host's hardware, so that a simulated fleet can replay it."""
-    return _call_agent(call, host, "record_host")
+    return {"files": _call_agent(call, host, "record_host")["files"]}
 
 
-@router.get("/hosts/{host}/hardware", dependencies=[needs("jetbridge:hosts:scan")])
-def hardware(call: ComputeCall, host: str, server: str | None = None) -> Any:
+@router.get("/hosts/{host}/hardware", dependencies=[needs("jetbridge:hosts:scan")], **returns(HardwareReport))
+def hardware(call: ComputeCall, host: str, server: str | None = None) -> HardwareReport:
     """Describe the devices of `server`, or else the host's GPUs and configured devices, at most 32.
 
     `functions` has each one's BARs, link, IOMMU group and reset method, and `machine` the board, firmware and CPU.
     `kernel_messages` and the server's `qemu_messages` hold the newest 100 lines each.
     """
     payload = {} if server is None else {"server_uuid": find_server(call.services, call.context, server).uuid}
-    return {"host": host, **_call_agent(call, host, "describe_hardware", **payload)}
+    result = _call_agent(call, host, "describe_hardware", **payload)
+    return {
+        "host": host,
+        "machine": result["machine"],
+        "functions": result["functions"],
+        "kernel_messages": result["kernel_messages"],
+        "qemu_messages": result["qemu_messages"],
+    }
 
 
-def _call_agent(call: Call, host: str, method: str, **payload: str) -> Any:
+def _call_agent(call: Call, host: str, method: str, **payload: str) -> Payload:
     with call.services.database.read() as conn:
         compute_nodes.of_host(conn, host)
     bus = call.services.bus
     return bus.call(call.context, "compute", method, payload, source="api", server=host, timeout=SCAN_SECONDS)
 
 
-def try_schedule(call: Call, flavor: Flavor, image_id: str | None, count: int, zone: str | None) -> dict[str, Any]:
+def try_schedule(call: Call, flavor: Flavor, image_id: str | None, count: int, zone: str | None) -> DryRunOutcome:
     try:
         spec = _request(call, flavor, image_id)
     except JetbridgeError as error:
@@ -132,7 +157,11 @@ def try_schedule(call: Call, flavor: Flavor, image_id: str | None, count: int, z
         "name_hosts": call.allowed("jetbridge:servers:show:host"),
     }
     result = call.services.bus.call(call.context, "scheduler", "dry_run", payload, source="api")
-    return {**result, "findings": [*_quota_findings(call, spec, count), *result["findings"]]}
+    return {
+        "placeable": result["placeable"],
+        "placements": result["placements"],
+        "findings": [*_quota_findings(call, spec, count), *result["findings"]],
+    }
 
 
 def _request(call: Call, flavor: Flavor, image_id: str | None) -> RequestSpec:
@@ -146,7 +175,7 @@ def _quota_refusal(call: Call, spec: RequestSpec, count: int) -> OverQuota | Non
     return resources.refusal(headroom.allowances, demand.of_server(spec, headroom.kinds), count)
 
 
-def _quota_findings(call: Call, spec: RequestSpec, count: int) -> list[Any]:
+def _quota_findings(call: Call, spec: RequestSpec, count: int) -> list[FindingView]:
     if (error := _quota_refusal(call, spec, count)) is None:
         return []
     cause, fix = f"quota exceeded for {error.facts['limits']}", "free some, or ask an admin to raise the limit"

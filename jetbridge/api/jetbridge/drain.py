@@ -17,6 +17,7 @@ from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec
 from jetbridge.api.jetbridge import unused_disks
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import claims, compute_nodes, mobility, operations, request_specs, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.connection import Connection
@@ -27,6 +28,15 @@ from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import storing
 from jetbridge.steps import gate, turns, workflows
+from jetbridge.views.drains import (
+    DrainPlan,
+    DrainView,
+    LatestDrain,
+    MoveProgress,
+    PlannedServerMove,
+    PlannedVolumeMove,
+    StartedDrain,
+)
 from jetbridge.volume import drain as volume_drain
 
 DELEGATED_RULES = (
@@ -48,18 +58,18 @@ class NewDrain(fields.Body):
 router = APIRouter(prefix=f"{PREFIX}/hosts", dependencies=[needs("jetbridge:hosts:drain")])
 
 
-@router.get("/{host}/drain-plan")
-def plan(host: str, call: ComputeCall) -> Any:
+@router.get("/{host}/drain-plan", **returns(DrainPlan))
+def plan(host: str, call: ComputeCall) -> DrainPlan:
     """Show the destination of each of a host's ``servers`` and ``volumes``, or the reason why it has none.
 
     ``volumes`` has the volumes and snapshots that no server takes along.
     """
     migrations, volumes = _plan(call, host), _plan_volumes(call, host)
-    return {"host": host, "servers": list(map(_move_view, migrations)), "volumes": list(map(_move_view, volumes))}
+    return {"host": host, "servers": list(map(_server_view, migrations)), "volumes": list(map(_volume_view, volumes))}
 
 
-@router.get("/{host}/drain")
-def show(services: ServicesOf, host: str) -> Any:
+@router.get("/{host}/drain", **returns(LatestDrain))
+def show(services: ServicesOf, host: str) -> LatestDrain:
     """Show the host's latest ``drain``, or null.
 
     An entry's ``state`` goes from ``waiting`` through ``moving`` and ``confirming`` to ``moved``. It can also end as
@@ -67,11 +77,11 @@ def show(services: ServicesOf, host: str) -> Any:
     """
     with services.database.read() as conn:
         latest = _latest(conn, host)
-        return {"drain": latest and view(conn, latest)}
+        return {"drain": None if latest is None else view(conn, latest)}
 
 
-@router.post("/{host}/drain", status_code=202)
-def start(host: str, body: NewDrain, call: ComputeCall) -> Any:
+@router.post("/{host}/drain", **returns(StartedDrain, 202))
+def start(host: str, body: NewDrain, call: ComputeCall) -> StartedDrain:
     """Disable the host and start a drain. A running drain gives 409.
 
     ``moves`` maps up to 10,000 server IDs to their destinations. With it, other servers stay. The caller also needs the
@@ -90,12 +100,14 @@ def start(host: str, body: NewDrain, call: ComputeCall) -> Any:
         service_rows.set_disabled(conn, agent.id, True, body.reason or agent.disabled_reason or "drained")
         return workflows.begin_drain(conn, call.context, node, moves)
 
-    workflows.announce(call.services.bus, call.context, call.services.database.write(write), "api")
-    return show(call.services, host)
+    started = call.services.database.write(write)
+    workflows.announce(call.services.bus, call.context, started, "api")
+    with call.services.database.read() as conn:
+        return {"drain": view(conn, _latest(conn, host) or started)}
 
 
-@router.delete("/{host}/drain", status_code=202)
-def cancel(host: str, call: ComputeCall) -> Any:
+@router.delete("/{host}/drain", **returns(LatestDrain, 202))
+def cancel(host: str, call: ComputeCall) -> LatestDrain:
     """Cancel the host's drain."""
 
     def write(conn: Connection) -> Operation | None:
@@ -192,19 +204,40 @@ def _move(
     return Move(server.uuid, summary, "waiting" if destination else "blocked", reason, spec, nics)
 
 
-def _move_view(move: Move) -> dict[str, Any]:
-    return {"id": move.server, **move.summary, "reason": move.reason}
+def _server_view(move: Move) -> PlannedServerMove:
+    return {
+        "id": move.server,
+        "name": move.summary["name"],
+        "project_id": move.summary["project_id"],
+        "status": move.summary["status"],
+        "flavor": move.summary["flavor"],
+        "destination": move.summary["destination"],
+        "restarts": move.summary["restarts"],
+        "is_starting": move.summary.get("is_starting", False),  # earlier releases did not store it
+        "reason": move.reason,
+    }
 
 
-def view(conn: Connection, drain: Operation) -> dict[str, Any]:
+def _volume_view(move: Move) -> PlannedVolumeMove:
+    return {
+        "id": move.server,
+        "name": move.summary["name"],
+        "project_id": move.summary["project_id"],
+        "kind": move.summary["kind"],
+        "size": move.summary["size"],
+        "destination": move.summary["destination"],
+        "reason": move.reason,
+    }
+
+
+def view(conn: Connection, drain: Operation) -> DrainView:
     moves = [Move(**each) for each in drain.fields.moves]
     moving = servers.get_many(conn, [move.server for move in moves if move.state == "moving"])
     progress: dict[str, int | None] = {uuid: server.progress for uuid, server in moving.items()}
     progress |= {move.server: volume_drain.progress(conn, move) for move in moves if move.is_volume}
 
-    def entry(move: Move) -> dict[str, Any]:
-        state = {"state": move.state, "moved": move.state == "moved", "progress": progress.get(move.server)}
-        return _move_view(move) | state
+    def state(move: Move) -> MoveProgress:
+        return {"state": move.state, "moved": move.state == "moved", "progress": progress.get(move.server)}
 
     return {
         "id": drain.id,
@@ -212,6 +245,6 @@ def view(conn: Connection, drain: Operation) -> dict[str, Any]:
         "running": drain.state in UNFINISHED,
         "cancelled": drain.fields.cancelled,
         "started_at": f"{drain.created_at:%Y-%m-%dT%H:%M:%SZ}",
-        "servers": [entry(move) for move in moves if not move.is_volume],
-        "volumes": [entry(move) for move in moves if move.is_volume],
+        "servers": [{**_server_view(move), **state(move)} for move in moves if not move.is_volume],
+        "volumes": [{**_volume_view(move), **state(move)} for move in moves if move.is_volume],
     }

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from fastapi import APIRouter
 
 from jetbridge.api.call import ContextOf, ServicesOf
@@ -11,10 +9,12 @@ from jetbridge.api.fields import Body, Line
 from jetbridge.api.identity.routes import PrincipalOf
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import channels, mailboxes
 from jetbridge.db.clock import utcnow
 from jetbridge.model.sending import MAIL
 from jetbridge.sending.addresses import Address, awaits_code
+from jetbridge.views.notices import EmailResult, EmailView
 
 UPDATE = "jetbridge:email:update"
 
@@ -34,8 +34,8 @@ class MailSwitch(Body):
 router = APIRouter(prefix=f"{PREFIX}/email")
 
 
-@router.get("", dependencies=[needs("jetbridge:email:show")])
-def show(services: ServicesOf, context: ContextOf) -> Any:
+@router.get("", dependencies=[needs("jetbridge:email:show")], **returns(EmailResult))
+def show(services: ServicesOf, context: ContextOf) -> EmailResult:
     """Show your confirmed ``address``, whether mail to it is ``enabled``, and an ``unconfirmed`` one.
 
     ``available`` is false until an admin has set up mail.
@@ -43,33 +43,38 @@ def show(services: ServicesOf, context: ContextOf) -> Any:
     with services.database.read() as conn:
         mailbox, available = mailboxes.get(conn, context.user), channels.find(conn, MAIL) is not None
     unconfirmed = mailbox.unconfirmed if awaits_code(mailbox, utcnow()) else None
-    view = {"available": available, "address": mailbox.address, "enabled": mailbox.enabled, "unconfirmed": unconfirmed}
+    view: EmailView = {
+        "available": available,
+        "address": mailbox.address,
+        "enabled": mailbox.enabled,
+        "unconfirmed": unconfirmed,
+    }
     return {"email": view}
 
 
-@router.put("", dependencies=[needs(UPDATE)])
-def request(body: NewAddress, services: ServicesOf, context: ContextOf, caller: PrincipalOf) -> Any:
+@router.put("", dependencies=[needs(UPDATE)], **returns(EmailResult))
+def request(body: NewAddress, services: ServicesOf, context: ContextOf, caller: PrincipalOf) -> EmailResult:
     """Send a confirmation code to an ``address``. Your confirmed one stays in use meanwhile."""
     Address(services.database, context).request(body.address, caller.user_name)
     return show(services, context)
 
 
-@router.post("/confirm", dependencies=[needs(UPDATE)])
-def confirm(body: Confirmation, services: ServicesOf, context: ContextOf) -> Any:
+@router.post("/confirm", dependencies=[needs(UPDATE)], **returns(EmailResult))
+def confirm(body: Confirmation, services: ServicesOf, context: ContextOf) -> EmailResult:
     """Confirm your new address with its ``code``, and turn mail on."""
     Address(services.database, context).confirm(body.code)
     return show(services, context)
 
 
-@router.patch("", dependencies=[needs(UPDATE)])
-def switch(body: MailSwitch, services: ServicesOf, context: ContextOf) -> Any:
+@router.patch("", dependencies=[needs(UPDATE)], **returns(EmailResult))
+def switch(body: MailSwitch, services: ServicesOf, context: ContextOf) -> EmailResult:
     """Turn your mail on or off."""
     Address(services.database, context).switch(body.enabled)
     return show(services, context)
 
 
-@router.delete("", dependencies=[needs(UPDATE)])
-def remove(services: ServicesOf, context: ContextOf) -> Any:
+@router.delete("", dependencies=[needs(UPDATE)], **returns(EmailResult))
+def remove(services: ServicesOf, context: ContextOf) -> EmailResult:
     """Delete your address."""
     Address(services.database, context).remove()
     return show(services, context)

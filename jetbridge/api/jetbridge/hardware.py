@@ -13,6 +13,7 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.hosts import pci_address
 from jetbridge.api.jetbridge.views import health_view, partition_view
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
 from jetbridge.db import compute_nodes, device_health, nvlink, pci_devices, used_devices, vgpus
 from jetbridge.errors import Invalid
@@ -21,6 +22,14 @@ from jetbridge.model.context import RequestContext
 from jetbridge.pci.device import Devices
 from jetbridge.pci.pool import is_free
 from jetbridge.pci.wiring import Partition
+from jetbridge.views.devices import (
+    DeviceChange,
+    DeviceReplacementList,
+    HostPartition,
+    PartitionList,
+    PartitionState,
+    UnhealthyDeviceList,
+)
 
 MAX_REASON = 255
 
@@ -28,41 +37,52 @@ MAX_REASON = 255
 router = APIRouter(prefix=PREFIX)
 
 
-@router.post("/hosts/{host}/devices/{address}/disable", dependencies=[needs("jetbridge:devices:disable")])
+@router.post(
+    "/hosts/{host}/devices/{address}/disable",
+    dependencies=[needs("jetbridge:devices:disable")],
+    **returns(DeviceChange),
+)
 def disable(
     services: ServicesOf, context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None
-) -> Any:
+) -> DeviceChange:
     """Stop offering a device. The body may have a ``reason``. A server that has the device keeps it."""
     return _set_enabled(services, context, host, pci_address(address), _reason(body), enabled=False)
 
 
-@router.post("/hosts/{host}/devices/{address}/enable", dependencies=[needs("jetbridge:devices:enable")])
+@router.post(
+    "/hosts/{host}/devices/{address}/enable", dependencies=[needs("jetbridge:devices:enable")], **returns(DeviceChange)
+)
 def enable(
     services: ServicesOf, context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None
-) -> Any:
+) -> DeviceChange:
     """Offer a disabled, quarantined or suspect device as usual again."""
     return _set_enabled(services, context, host, pci_address(address), _reason(body), enabled=True)
 
 
-@router.post("/servers/{key}/replace-devices", dependencies=[needs("jetbridge:devices:replace")])
-def replace_devices(key: str, call: ComputeCall) -> Any:
+@router.post(
+    "/servers/{key}/replace-devices",
+    dependencies=[needs("jetbridge:devices:replace")],
+    **returns(DeviceReplacementList),
+)
+def replace_devices(key: str, call: ComputeCall) -> DeviceReplacementList:
     """Give a stopped server other devices of its host in place of those that it can no longer use."""
     services, context = call.services, call.context
     uuid = find_server(services, context, key).uuid
     with services.database.read() as conn:
         server, *_ = admit(call, conn, uuid, "replace-devices")
     payload = {"server_uuid": server.uuid}
-    return services.bus.call(context, "compute", "replace_devices", payload, source="api", server=server.host)
+    reply = services.bus.call(context, "compute", "replace_devices", payload, source="api", server=server.host)
+    return {"replaced": reply["replaced"]}
 
 
-@router.get("/partitions", dependencies=[needs("jetbridge:devices:list")])
-def partitions(services: ServicesOf, host: str | None = None) -> Any:
+@router.get("/partitions", dependencies=[needs("jetbridge:devices:list")], **returns(PartitionList))
+def partitions(services: ServicesOf, host: str | None = None) -> PartitionList:
     """List the NVLink ``partitions`` of the hosts."""
     return {"partitions": _partitions(services, host)}
 
 
-@router.get("/device-health", dependencies=[needs("jetbridge:devices:list")])
-def health(services: ServicesOf, host: str | None = None) -> Any:
+@router.get("/device-health", dependencies=[needs("jetbridge:devices:list")], **returns(UnhealthyDeviceList))
+def health(services: ServicesOf, host: str | None = None) -> UnhealthyDeviceList:
     """List the ``devices`` that have a problem, each with its ``condition`` and ``health``."""
     with services.database.read() as conn:
         node_id = None if host is None else compute_nodes.of_host(conn, host).id
@@ -91,7 +111,7 @@ def _reason(body: Any) -> str | None:
 
 def _set_enabled(
     services: ApiServices, context: RequestContext, host: str, address: str, reason: str | None, *, enabled: bool
-) -> dict[str, Any]:
+) -> DeviceChange:
     with services.database.read() as conn:
         node = compute_nodes.of_host(conn, host)
     payload = {"address": address, "enabled": enabled, "reason": reason}
@@ -101,14 +121,14 @@ def _set_enabled(
         on_card = [each for each in vgpus.of_node(conn, node.id) if address in (each.address, address_of(each.card))]
     problem = None if record is None else record.hold or record.problem
     return {
-        "health": health_view(problem),
-        "instance_uuid": device and device.instance_uuid,
+        "health": None if problem is None else health_view(problem),
+        "instance_uuid": None if device is None else device.instance_uuid,
         "vgpu_servers": sorted({each.server for each in on_card if each.server}),
     }
 
 
-def _partitions(services: ApiServices, host: str | None) -> list[dict[str, Any]]:
-    found = []
+def _partitions(services: ApiServices, host: str | None) -> list[HostPartition]:
+    found: list[HostPartition] = []
     with services.database.read() as conn:
         if host is not None:
             compute_nodes.of_host(conn, host)
@@ -130,7 +150,7 @@ def _partitions(services: ApiServices, host: str | None) -> list[dict[str, Any]]
     return found
 
 
-def _state(partition: Partition, devices: Devices, active: Mapping[str, str]) -> tuple[str, str | None]:
+def _state(partition: Partition, devices: Devices, active: Mapping[str, str]) -> tuple[PartitionState, str | None]:
     if partition.name in active:
         return "active", active[partition.name]
     if all(each in devices and is_free(devices[each]) for each in (*partition.gpus, *partition.switches)):

@@ -10,8 +10,9 @@ from fastapi import APIRouter, Body
 
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.jetbridge.access import PREFIX, find_server
-from jetbridge.api.jetbridge.views import device_view, host_view, pool_view
+from jetbridge.api.jetbridge.views import device_view, host_facts, pool_view
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
 from jetbridge.db import cleanings, compute_nodes, host_space, inventory, pci_devices, pools, providers
 from jetbridge.db import services as service_rows
@@ -29,6 +30,10 @@ from jetbridge.pci.address import PciAddress
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.used import MARK, RESERVED, USED
 from jetbridge.rpc.bus import Payload
+from jetbridge.views.devices import CleaningResult, DeviceList
+from jetbridge.views.hosts import FleetReload, HostList, HostView
+from jetbridge.views.pools import PoolList
+from jetbridge.views.scan import ScanView
 
 SCAN_SECONDS = 60.0
 RELOAD_SECONDS = 180.0
@@ -37,8 +42,8 @@ RELOAD_SECONDS = 180.0
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/hosts", dependencies=[needs("jetbridge:hosts:list")])
-def hosts(services: ServicesOf, context: ContextOf) -> Any:
+@router.get("/hosts", dependencies=[needs("jetbridge:hosts:list")], **returns(HostList))
+def hosts(services: ServicesOf, context: ContextOf) -> HostList:
     """List the ``hosts`` with their state, usage, free space and device counts."""
     now, down_time = utcnow(), services.settings.service_down_time
     with services.database.read() as conn:
@@ -49,21 +54,17 @@ def hosts(services: ServicesOf, context: ContextOf) -> Any:
         devices = _count_by_host(pci_devices.listing(conn))
         errors = providers.errors(conn)
         free = host_space.by_host(conn)
-    return {
-        "hosts": [
-            host_view(
-                node,
-                usage.get(node.id, compute_nodes.Usage()),
-                agents.get(node.host),
-                node.host in agents and agents[node.host].is_alive(now, down_time),
-                devices.get(node.host, {}),
-                errors.get(node.id),
-                free.get(node.host),
-            )
-            | {"other_devices": others[node.id]}
-            for node in nodes
-        ]
-    }
+    views: list[HostView] = []
+    for node in nodes:
+        agent, used = agents.get(node.host), usage.get(node.id, compute_nodes.Usage())
+        view: HostView = {
+            **host_facts(node, used, agent, errors.get(node.id), free.get(node.host)),
+            "state": "up" if agent is not None and agent.is_alive(now, down_time) else "down",
+            "devices": dict(devices.get(node.host, {})),
+            "other_devices": dict(others[node.id]),
+        }
+        views.append(view)
+    return {"hosts": views}
 
 
 def _by_name(nodes: Iterable[ComputeNode]) -> list[ComputeNode]:
@@ -88,14 +89,14 @@ def _state(device: PciDevice) -> str:
     return Condition.CLEANING.value if device.extra_info.get(MARK) in (USED, RESERVED) else device.status.value
 
 
-@router.get("/devices", dependencies=[needs("jetbridge:devices:list")])
+@router.get("/devices", dependencies=[needs("jetbridge:devices:list")], **returns(DeviceList))
 def devices(
     services: ServicesOf,
     context: ContextOf,
     host: str | None = None,
     status: str | None = None,
     server: str | None = None,
-) -> Any:
+) -> DeviceList:
     """List the PCI ``devices``, optionally of one host, status or server."""
     if status is not None and status not in {*Status, *Condition}:
         raise Invalid(reason=f"status={status!r}: use {', '.join([*Status, *Condition])}")
@@ -116,10 +117,12 @@ def devices(
     }
 
 
-@router.post("/hosts/{host}/devices/{address}/clean", dependencies=[needs("jetbridge:devices:clean")])
+@router.post(
+    "/hosts/{host}/devices/{address}/clean", dependencies=[needs("jetbridge:devices:clean")], **returns(CleaningResult)
+)
 def clean(
     services: ServicesOf, context: ContextOf, host: str, address: str, body: Annotated[Any, Body()] = None
-) -> Any:
+) -> CleaningResult:
     """Clean a used device. With the body ``{"by_hand": true}``, record that an admin has cleaned it."""
     by_hand = (body or {}).get("by_hand", False) if isinstance(body, dict | None) else None
     if not isinstance(by_hand, bool):
@@ -127,11 +130,12 @@ def clean(
     payload = {"address": pci_address(address), "by_hand": by_hand}
     with services.database.read() as conn:
         compute_nodes.of_host(conn, host)
-    return services.bus.call(context, "compute", "clean_device", payload, source="api", server=host)
+    reply = services.bus.call(context, "compute", "clean_device", payload, source="api", server=host)
+    return {"state": reply["state"]}
 
 
-@router.get("/pools", dependencies=[needs("jetbridge:devices:list")])
-def list_pools(services: ServicesOf, context: ContextOf, host: str | None = None) -> Any:
+@router.get("/pools", dependencies=[needs("jetbridge:devices:list")], **returns(PoolList))
+def list_pools(services: ServicesOf, context: ContextOf, host: str | None = None) -> PoolList:
     """List the ``pools`` of free PCI devices: one for the VFs of each physical function, and one for every other device."""
     with services.database.read() as conn:
         nodes = _by_name(compute_nodes.listing(conn)) if host is None else [compute_nodes.of_host(conn, host)]
@@ -152,22 +156,22 @@ def pci_address(text: str) -> str:
         ) from None
 
 
-@router.get("/scan", dependencies=[needs("jetbridge:hosts:scan")])
-def scan(services: ServicesOf, context: ContextOf, host: str) -> Any:
+@router.get("/scan", dependencies=[needs("jetbridge:hosts:scan")], **returns(ScanView))
+def scan(services: ServicesOf, context: ContextOf, host: str) -> ScanView:
     """List a host's PCI ``functions``, with the lines that would offer them to guests."""
     with services.database.read() as conn:
         compute_nodes.of_host(conn, host)
     reply = services.bus.call(context, "compute", "scan", {}, source="api", server=host, timeout=SCAN_SECONDS)
-    return {"host": host, **reply}
+    return {"host": host, "functions": reply["functions"]}
 
 
-@router.post("/fleet/reload", dependencies=[needs("jetbridge:fleet:reload")])
-def reload(services: ServicesOf, context: ContextOf) -> Any:
+@router.post("/fleet/reload", dependencies=[needs("jetbridge:fleet:reload")], **returns(FleetReload))
+def reload(services: ServicesOf, context: ContextOf) -> FleetReload:
     """Read the simulated fleet's file again, and apply its changes."""
     return reload_fleet(context, services)
 
 
-def reload_fleet(context: RequestContext, services: ApiServices) -> dict[str, list[str]]:
+def reload_fleet(context: RequestContext, services: ApiServices) -> FleetReload:
     """Make every process that runs fleet hosts reload the fleet file.
 
     All of them validate it first, so a file that one refuses changes nothing. In the result, ``unserved`` lists the
@@ -190,13 +194,19 @@ def reload_fleet(context: RequestContext, services: ApiServices) -> dict[str, li
             reason="no running compute service uses a fleet file, so there is none to reload (start it with --fleet FILE)"
         )
     replies = [_reload_process(context, services, host, check_only=False) for host in host_by_process.values()]
-    changes = {
-        change: [name for reply in replies for name in reply.get(change, ())]
-        for change in ("added", "removed", "changed", "kept")
-    }
+
+    def merged(field: str) -> list[str]:
+        return [name for reply in replies for name in reply[field]]
+
     left_out = [set(reply["left_out"]) for reply in replies]
-    waiting = dict.fromkeys(option for reply in replies for option in reply.get("waiting", ()))
-    return {**changes, "unserved": sorted(set.intersection(*left_out)), "waiting": list(waiting)}
+    return {
+        "added": merged("added"),
+        "removed": merged("removed"),
+        "changed": merged("changed"),
+        "kept": merged("kept"),
+        "unserved": sorted(set.intersection(*left_out)),
+        "waiting": list(dict.fromkeys(merged("waiting"))),
+    }
 
 
 def _reload_process(context: RequestContext, services: ApiServices, host: str, *, check_only: bool) -> Payload:

@@ -8,7 +8,7 @@ from collections import defaultdict
 from datetime import timedelta
 from functools import partial
 from ipaddress import IPv4Network
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter, Path
 from pydantic import AfterValidator, Field
@@ -20,6 +20,7 @@ from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import host_credentials, routed
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
@@ -27,6 +28,8 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.hostlink.credentials import JoinToken, checked_address, digest, fingerprint
 from jetbridge.model.time_limit import parse_duration
+from jetbridge.views.hosts import JoinTokenView
+from jetbridge.views.status import HostLinks
 
 logger = logging.getLogger(__name__)
 
@@ -44,8 +47,8 @@ class NewToken(Body):
 router = APIRouter(prefix=f"{PREFIX}/hosts/{{host}}")
 
 
-@router.post("/token", dependencies=[needs("jetbridge:hosts:token")])
-def token(services: ServicesOf, host: Name, body: NewToken, context: ContextOf) -> Any:
+@router.post("/token", dependencies=[needs("jetbridge:hosts:token")], **returns(JoinTokenView))
+def token(services: ServicesOf, host: Name, body: NewToken, context: ContextOf) -> JoinTokenView:
     """Issue a ``token`` with which a machine joins as this host."""
     seconds = parse_duration(body.expires_in)
     if seconds is None or seconds > MAX_TOKEN_SECONDS:
@@ -68,11 +71,16 @@ def token(services: ServicesOf, host: Name, body: NewToken, context: ContextOf) 
 
     exists = services.database.write(write)
     logger.info("[%s] User %s issued a join token for host %s", context.request_id, context.user, host)
-    view = {"host": host, "addresses": issued.addresses, "expires_at": timestamp(expires_at), "host_exists": exists}
-    return {"token": issued.encode(), **view}
+    return {
+        "token": issued.encode(),
+        "host": host,
+        "addresses": list(issued.addresses),
+        "expires_at": timestamp(expires_at),
+        "host_exists": exists,
+    }
 
 
-@router.delete("/credential", status_code=204, dependencies=[needs("jetbridge:hosts:revoke")])
+@router.delete("/credential", dependencies=[needs("jetbridge:hosts:revoke")], **returns_nothing())
 def revoke(services: ServicesOf, host: Name, context: ContextOf) -> None:
     """Revoke a joined host's credential, and end its link."""
     if not services.database.write(partial(host_credentials.revoke, host=host)):
@@ -80,12 +88,12 @@ def revoke(services: ServicesOf, host: Name, context: ContextOf) -> None:
     logger.info("[%s] User %s revoked the access of host %s", context.request_id, context.user, host)
 
 
-def summary(conn: Connection) -> dict[str, Any]:
+def summary(conn: Connection) -> HostLinks:
     """Count the hosts by how they are reached. A revoked host still counts as joined."""
     joined = {host: each for host, each in host_credentials.listing(conn).items() if each.joined_at}
     hosts, versions = service_rows.hosts_of(conn, service_rows.COMPUTE), defaultdict(list)
     for host, each in sorted(joined.items()):
-        if each.credential and each.agent_version not in (None, __version__):
+        if each.credential and each.agent_version is not None and each.agent_version != __version__:
             versions[each.agent_version].append(host)
     return {
         "joined": len(joined.keys() & hosts)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from ipaddress import IPv4Network
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 from fastapi import APIRouter, Depends
 from pydantic import Field
@@ -17,6 +17,7 @@ from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.network.requests import Ipv4Address, write
 from jetbridge.api.network.subnets import Prefix
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import (
     destinations,
     floating_ips,
@@ -30,11 +31,21 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound, NotSupported
 from jetbridge.model import offers, way_out
 from jetbridge.model.network import Network, Subnet
-from jetbridge.model.routed import HostAllowance
+from jetbridge.model.routed import HostAllowance, RoutedNetwork
 from jetbridge.model.security_group import MAX_PORT
 from jetbridge.model.way_out import Destination
 from jetbridge.network import floating
 from jetbridge.network.embedded import store_network
+from jetbridge.views.network import (
+    DestinationResult,
+    DestinationView,
+    FloatingOffer,
+    FloatingOfferResult,
+    HostAllowanceResult,
+    HostAllowanceView,
+    NetworkView,
+    RoutedNetworkView,
+)
 
 SHOW, UPDATE = "jetbridge:network:show", "jetbridge:network:update"
 
@@ -78,8 +89,8 @@ EMBEDDED = Depends(_require_embedded)
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/network", dependencies=[needs(SHOW)])
-def show(call: ComputeCall, names: NamesOf) -> Any:
+@router.get("/network", dependencies=[needs(SHOW)], **returns(NetworkView))
+def show(call: ComputeCall, names: NamesOf) -> NetworkView:
     """Show the routed ``network``, or null if there is none, with its ``offers`` of floating IPs.
 
     Guests may reach the host services in ``allowances``, and the ``destinations``. Members see those that apply to
@@ -92,8 +103,7 @@ def show(call: ComputeCall, names: NamesOf) -> Any:
             each for each in host_allowances.listing(conn) if call.context.sees(each.project_id or call.context.project)
         ]
         return {
-            "network": network
-            and {"name": "default", "cidr": network.cidr, "gateway": network.gateway, "mtu": network.mtu},
+            "network": None if network is None else _network_view(network),
             "neutron": call.services.neutron is not None,
             "offers": _offer_views(conn),
             "allowances": [_allowance_view(call, names, each) for each in allowances],
@@ -107,12 +117,12 @@ def show(call: ComputeCall, names: NamesOf) -> Any:
         }
 
 
-@router.post("/network/offers", status_code=201, dependencies=[needs(UPDATE), EMBEDDED])
-def offer(body: NewOffer, call: ComputeCall) -> Any:
+@router.post("/network/offers", dependencies=[needs(UPDATE), EMBEDDED], **returns(FloatingOfferResult, 201))
+def offer(body: NewOffer, call: ComputeCall) -> FloatingOfferResult:
     """Add a subnet to an external network, which is created if it does not exist."""
     subnet_id = call.services.new_id()
 
-    def store(conn: Connection) -> dict[str, Any]:
+    def store(conn: Connection) -> FloatingOffer:
         floating.require_routed(conn, "floating IPs")
         cidr = body.subnet or offers.lan_of(body.first, host_addresses.known(conn))
         if cidr is None:
@@ -127,7 +137,7 @@ def offer(body: NewOffer, call: ComputeCall) -> Any:
     return {"offer": write(call.services, store)}
 
 
-@router.delete("/network/offers/{subnet_id}", status_code=204, dependencies=[needs(UPDATE), EMBEDDED])
+@router.delete("/network/offers/{subnet_id}", dependencies=[needs(UPDATE), EMBEDDED], **returns_nothing())
 def withdraw(subnet_id: str, call: ComputeCall) -> None:
     """Delete a subnet, and with its last one the network. Otherwise clients would still ask it for floating IPs."""
 
@@ -143,8 +153,8 @@ def withdraw(subnet_id: str, call: ComputeCall) -> None:
     write(call.services, store)
 
 
-@router.post("/network/allowances", status_code=201, dependencies=[needs(UPDATE), EMBEDDED])
-def allow(body: NewAllowance, call: ComputeCall, names: NamesOf) -> Any:
+@router.post("/network/allowances", dependencies=[needs(UPDATE), EMBEDDED], **returns(HostAllowanceResult, 201))
+def allow(body: NewAllowance, call: ComputeCall, names: NamesOf) -> HostAllowanceResult:
     """Let guests reach ports of their hosts, for all projects or one."""
     if body.port_min > body.port_max:
         raise Invalid(f"The port range {body.port_min}-{body.port_max} is empty. Give the lower port first.")
@@ -174,15 +184,15 @@ def allow(body: NewAllowance, call: ComputeCall, names: NamesOf) -> Any:
     return {"allowance": _allowance_view(call, names, new)}
 
 
-@router.delete("/network/allowances/{allowance_id}", status_code=204, dependencies=[needs(UPDATE), EMBEDDED])
+@router.delete("/network/allowances/{allowance_id}", dependencies=[needs(UPDATE), EMBEDDED], **returns_nothing())
 def deny(allowance_id: Line, call: ComputeCall) -> None:
     """Remove an allowance."""
     if not write(call.services, lambda conn: host_allowances.delete(conn, allowance_id)):
         raise NotFound(noun="Allowance", key=allowance_id)
 
 
-@router.post("/network/destinations", status_code=201, dependencies=[needs(UPDATE), EMBEDDED])
-def allow_destination(body: NewDestination, call: ComputeCall, names: NamesOf) -> Any:
+@router.post("/network/destinations", dependencies=[needs(UPDATE), EMBEDDED], **returns(DestinationResult, 201))
+def allow_destination(body: NewDestination, call: ComputeCall, names: NamesOf) -> DestinationResult:
     """Let guests reach a destination outside the routed network, for all projects or one.
 
     With ``privileged_ports``, NAT keeps their source ports below 1024.
@@ -205,7 +215,7 @@ def allow_destination(body: NewDestination, call: ComputeCall, names: NamesOf) -
     return {"destination": _destination_view(names, new)}
 
 
-@router.delete("/network/destinations/{destination_id}", status_code=204, dependencies=[needs(UPDATE), EMBEDDED])
+@router.delete("/network/destinations/{destination_id}", dependencies=[needs(UPDATE), EMBEDDED], **returns_nothing())
 def deny_destination(destination_id: Line, call: ComputeCall) -> None:
     """Remove a destination. This also ends the open connections that only it allowed."""
     if not write(call.services, lambda conn: destinations.delete(conn, destination_id)):
@@ -229,7 +239,11 @@ def _require_outside(conn: Connection, prefix: IPv4Network, cidr: str) -> None:
             )
 
 
-def _destination_view(names: Names, destination: Destination) -> dict[str, Any]:
+def _network_view(network: RoutedNetwork) -> RoutedNetworkView:
+    return {"name": "default", "cidr": network.cidr, "gateway": network.gateway, "mtu": network.mtu}
+
+
+def _destination_view(names: Names, destination: Destination) -> DestinationView:
     project = destination.project_id
     return {
         "id": destination.id,
@@ -241,7 +255,7 @@ def _destination_view(names: Names, destination: Destination) -> dict[str, Any]:
     }
 
 
-def _offer_views(conn: Connection) -> list[dict[str, Any]]:
+def _offer_views(conn: Connection) -> list[FloatingOffer]:
     names = {network.id: network.name for network in provider_networks.listing(conn)}
     held = floating_ips.addresses(conn)
     return [
@@ -259,7 +273,7 @@ def _offer_views(conn: Connection) -> list[dict[str, Any]]:
     ]
 
 
-def _allowance_view(call: Call, names: Names, allowance: HostAllowance) -> dict[str, Any]:
+def _allowance_view(call: Call, names: Names, allowance: HostAllowance) -> HostAllowanceView:
     project = allowance.project_id
     return {
         "id": allowance.id,

@@ -15,6 +15,7 @@ from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.network import EMBEDDED, UPDATE
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import ports, routed, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -22,6 +23,7 @@ from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.network import network_id
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.subnet_choice import free_subnet, overlap, parse_subnet, valid_subnets
+from jetbridge.views.network import NetworkAdoption, NetworkHost
 
 logger = logging.getLogger(__name__)
 
@@ -35,8 +37,8 @@ class Adoption(Body):
 router = APIRouter(prefix=PREFIX)
 
 
-@router.post("/network/adopt", dependencies=[needs(UPDATE), EMBEDDED])
-def adopt(body: Adoption, call: ComputeCall) -> Any:
+@router.post("/network/adopt", dependencies=[needs(UPDATE), EMBEDDED], **returns(NetworkAdoption))
+def adopt(body: Adoption, call: ComputeCall) -> NetworkAdoption:
     """Move the network ``default`` to the routed network.
 
     It can be repeated. Another subnet replaces that of a network without ports.
@@ -44,19 +46,22 @@ def adopt(body: Adoption, call: ComputeCall) -> Any:
     wanted = None if body.subnet is None else str(parse_subnet(body.subnet))
     with call.services.database.read() as conn:
         before = routed.get(conn)
-    cidr, hosts = before and before.cidr, _ask_hosts(call)
-    if is_new := cidr is None or wanted not in (None, cidr):
+    hosts = _ask_hosts(call)
+    if before is not None and wanted in (None, before.cidr):
+        cidr, is_new = before.cidr, False
+    else:
+        is_new = True
         used = {host: valid_subnets(reply["subnets"]) for host, reply in hosts.items()}
         cidr = wanted or free_subnet(each for subnets in used.values() for each in subnets)
         for host, subnets in used.items():
             if found := overlap(cidr, subnets):
                 raise Conflict(f"The subnet {cidr} overlaps the route of host {host} to {found}. Choose another.")
-        call.services.database.write(lambda conn: _store(conn, str(cidr)))
+        call.services.database.write(lambda conn: _store(conn, cidr))
         logger.info("[%s] User %s set up the routed network %s", call.context.request_id, call.context.user, cidr)
         hosts = _ask_hosts(call)
     with call.services.database.read() as conn:
         left = ports.of_network(conn, network_id("default"))
-    views = [{"host": host, "problem": reply["problem"]} for host, reply in sorted(hosts.items())]
+    views: list[NetworkHost] = [{"host": host, "problem": reply["problem"]} for host, reply in sorted(hosts.items())]
     return {"cidr": cidr, "changed": is_new, "hosts": views, "unfiltered_ports": left}
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextvars import copy_context
-from typing import Any
 
 from fastapi import APIRouter
 
@@ -16,25 +15,28 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.jetbridge.network import UPDATE
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import destinations, floating_ips, host_addresses, routed, services, wireguard_peers
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError, NotSupported
 from jetbridge.model.refused_destinations import Refusal, allow_command, finding, to_list
+from jetbridge.views.findings import FindingView
+from jetbridge.views.network import RefusedDestination, RefusedDestinationList
 
 HOSTS_AT_ONCE, HOST_SECONDS = 16, 10.0
 
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/network/refused", dependencies=[needs(UPDATE)])
-def refused(call: ComputeCall, names: NamesOf) -> Any:
+@router.get("/network/refused", dependencies=[needs(UPDATE)], **returns(RefusedDestinationList))
+def refused(call: ComputeCall, names: NamesOf) -> RefusedDestinationList:
     """List the destinations that guests were refused in the last day, at most ten for each project, newest first.
 
     Each of `refused` has the `command` that allows its `address` for its `project` alone. `unread_hosts` says for each
     host that could not be asked why not.
     """
     found, unread = _recent(call, names)
-    views = [
+    views: list[RefusedDestination] = [
         {
             "address": each.address,
             "project_id": each.project_id,
@@ -48,7 +50,7 @@ def refused(call: ComputeCall, names: NamesOf) -> Any:
     return {"refused": views, "unread_hosts": unread}
 
 
-def refusal_findings(call: Call, names: Names, host: str) -> list[dict[str, str]]:
+def refusal_findings(call: Call, names: Names, host: str) -> list[FindingView]:
     """Return the findings for ``doctor``. Its other checks name a host that cannot be asked."""
     if not call.allowed(UPDATE):
         return []

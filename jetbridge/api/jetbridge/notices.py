@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter, Query
 from pydantic import Field
@@ -12,11 +12,13 @@ from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.fields import MAX_INT, Body
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import notices
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.model.notice import NEWS_FOR, OF_RESERVATIONS, OF_SERVERS, Kind, Notice
 from jetbridge.steps import notice_truth
+from jetbridge.views.notices import NoticeList, NoticeView
 
 MAX_LISTED = 1000
 FAULTS = "jetbridge:notices:faults"
@@ -30,13 +32,13 @@ class Dismissal(Body):
 router = APIRouter(prefix=f"{PREFIX}/notices")
 
 
-@router.get("", dependencies=[needs("jetbridge:notices:list")])
+@router.get("", dependencies=[needs("jetbridge:notices:list")], **returns(NoticeList))
 def index(
     call: ComputeCall,
     current: bool = False,
     project: bool = False,
     limit: Annotated[int, Query(ge=1, le=MAX_LISTED)] = MAX_LISTED,
-) -> Any:
+) -> NoticeList:
     """List the caller's ``notices`` in their present project, the newest first. An admin also gets those about faults.
 
     ``current`` keeps only those that need attention now. ``project`` adds those of the project's other members.
@@ -51,7 +53,7 @@ def index(
     return {"notices": [_view(each, endpoint, is_current=each.id in current_ids) for each in listed]}
 
 
-@router.post("/dismiss", status_code=204, dependencies=[needs("jetbridge:notices:dismiss")])
+@router.post("/dismiss", dependencies=[needs("jetbridge:notices:dismiss")], **returns_nothing())
 def dismiss(body: Dismissal, call: ComputeCall) -> None:
     """Make the caller's notices with these ``ids`` no longer current. Other ids are ignored.
 
@@ -65,7 +67,7 @@ def dismiss(body: Dismissal, call: ComputeCall) -> None:
     call.services.database.write(write)
 
 
-def _view(notice: Notice, public_endpoint: str | None, *, is_current: bool) -> dict[str, Any]:
+def _view(notice: Notice, public_endpoint: str | None, *, is_current: bool) -> NoticeView:
     return {
         "id": notice.id,
         "kind": notice.kind.value,

@@ -3,21 +3,22 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Literal, NamedTuple
 
 from jetbridge.api.services import ApiServices
 from jetbridge.db import host_space
 from jetbridge.db.connection import Connection
 from jetbridge.files.space import measure
 from jetbridge.model.space import Space
+from jetbridge.views.space import SpaceSummary, SpaceView
 
 MAX_LISTED_HOSTS = 10
 
 
 class FileSystem(NamedTuple):
-    """``use`` is guests, images or database. Only guests have a ``host``."""
+    """Only guests have a ``host``."""
 
-    use: str
+    use: Literal["guests", "images", "database"]
     host: str
     space: Space
 
@@ -37,7 +38,7 @@ def of_hosts(conn: Connection) -> list[FileSystem]:
     return sorted(found, key=lambda each: (each.space.free - each.space.reserve, each.host))
 
 
-def summary(services: ApiServices, conn: Connection) -> dict[str, Any]:
+def summary(services: ApiServices, conn: Connection) -> SpaceSummary:
     """List the API's file systems, and the hosts below their reserve or else the fullest one."""
     hosts = of_hosts(conn)
     low = [each for each in hosts if each.space.is_low]
@@ -48,7 +49,7 @@ def summary(services: ApiServices, conn: Connection) -> dict[str, Any]:
     }
 
 
-def view(space: Space) -> dict[str, Any]:
+def view(space: Space) -> SpaceView:
     return {
         "path": space.path,
         "total_bytes": space.total,

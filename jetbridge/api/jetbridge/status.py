@@ -5,15 +5,16 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
-from typing import Any
 
 from fastapi import APIRouter
 
 from jetbridge import __version__
 from jetbridge.api.call import ContextOf, ServicesOf
+from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.jetbridge import backups, channels, drain, joining, network, space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
 from jetbridge.db import device_health, fleet_health, host_failures, inventory, operations, servers
 from jetbridge.db import services as service_rows
@@ -21,6 +22,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.workflow import WORKFLOWS, Subject
+from jetbridge.views.status import CertificateStatus, FilterStatus, PlacementStatus, StatusView, VersionView
 
 RESOURCES = ("audit", "devices", "fleet/reload", "hosts", "pools", "scan", "servers", "status")
 
@@ -28,14 +30,14 @@ RESOURCES = ("audit", "devices", "fleet/reload", "hosts", "pools", "scan", "serv
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("")
-def version() -> Any:
+@router.get("", **returns(VersionView))
+def version() -> VersionView:
     """Show the service's version. No login is needed."""
     return {"name": "jetbridge", "version": __version__, "api": "v1", "resources": list(RESOURCES)}
 
 
-@router.get("/status", dependencies=[needs("jetbridge:status")])
-def status(services: ServicesOf, context: ContextOf) -> Any:
+@router.get("/status", dependencies=[needs("jetbridge:status")], **returns(StatusView))
+def status(services: ServicesOf, context: ContextOf) -> StatusView:
     """Show the state of the services, the hosts and Placement, as ``jetbridge status`` does."""
     now, down_time = utcnow(), services.settings.service_down_time
     cutoff = now - timedelta(seconds=down_time)
@@ -48,7 +50,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         fleet = fleet_health.read(conn, cutoff)
         other_devices = inventory.other_devices(inventory.by_host(conn, now, down_time))
         control_services = service_rows.control_services(conn)
-        versions = _versions(*service_rows.versions(conn, cutoff))
+        same_version, differing = service_rows.versions(conn, cutoff)
         links = joining.summary(conn)
         unenforced = network.outdated_hosts(conn)
         disks = space.summary(services, conn)
@@ -60,11 +62,17 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
     has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
     return {
         "version": __version__,
-        **versions,
+        "versions": _count_versions(same_version, differing),
+        "other_versions": [
+            {"binary": row.binary, "host": row.host, "version": row.version or "unknown"} for row in differing
+        ],
         "database": services.database.shown_url,
         "hosts": {"up": fleet.up, "down": fleet.hosts - fleet.up, "not_reported": fleet.hosts - fleet.reported},
         "down_hosts": fleet.down_hosts,
-        "failed_hosts": [each._asdict() | {"until": f"{each.until:%Y-%m-%dT%H:%M:%SZ}"} for each in blamed],
+        "failed_hosts": [
+            {"host": each.host, "until": timestamp(each.until), "server": each.server, "error": each.error}
+            for each in blamed
+        ],
         "placement": _placement(services, context, fleet.reported, fleet.hosts),
         "services": [
             {
@@ -88,7 +96,7 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
         "way_out_unenforced": unenforced,
         "certificate": _certificate(services),
         "devices": dict(sorted(fleet.devices.items())),
-        "other_devices": other_devices,
+        "other_devices": dict(other_devices),
         "devices_of_down_hosts": fleet.conditions.total() - fleet.devices.total(),
         "conditions": dict(sorted(fleet.conditions.items())),
         "suspect_cards": [{"host": host, "address": address} for host, address, _ in suspects],
@@ -98,35 +106,31 @@ def status(services: ServicesOf, context: ContextOf) -> Any:
     }
 
 
-def _versions(same_version: int, others: Sequence[service_rows.Service]) -> dict[str, Any]:
-    """Count this API and the running services by version, and list those that differ from this API."""
+def _count_versions(same_version: int, others: Sequence[service_rows.Service]) -> dict[str, int]:
+    """Count this API and the running services by version."""
     counts = Counter({__version__: same_version + 1}) + Counter(row.version or "unknown" for row in others)
-    return {
-        "versions": dict(counts.most_common()),
-        "other_versions": [
-            {"binary": row.binary, "host": row.host, "version": row.version or "unknown"} for row in others
-        ],
-    }
+    return dict(counts.most_common())
 
 
-def _certificate(services: ApiServices) -> dict[str, str | None] | None:
+def _certificate(services: ApiServices) -> CertificateStatus | None:
     """Return None if this API has no TLS."""
     if (expiry := services.certificate_expiry()) is None:
         return None
     return {"expires_at": f"{expiry.time:%Y-%m-%dT%H:%M:%SZ}", "warning": expiry.warning(datetime.now(UTC))}
 
 
-def _filters(services: ApiServices, context: RequestContext) -> Any:
+def _filters(services: ApiServices, context: RequestContext) -> FilterStatus | None:
     """Ask a scheduler, whose configuration can differ from the API's. Return None if none responds."""
     try:
-        return services.bus.call(context, "scheduler", "describe_filters", {}, source="api", timeout=5.0)
+        reply = services.bus.call(context, "scheduler", "describe_filters", {}, source="api", timeout=5.0)
     except JetbridgeError:
         return None
+    return {"active": reply["active"], "missing": reply["missing"], "ignored_properties": reply["ignored_properties"]}
 
 
-def _placement(services: ApiServices, context: RequestContext, reported: int, hosts: int) -> Any:
+def _placement(services: ApiServices, context: RequestContext, reported: int, hosts: int) -> PlacementStatus:
     """Return Placement's status. ``url`` and ``answers`` are None if this process has no Placement configured."""
-    body: dict[str, Any] = {
+    body: PlacementStatus = {
         "url": None,
         "answers": None,
         "error": None,

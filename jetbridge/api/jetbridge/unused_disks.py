@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from datetime import UTC, datetime
-from typing import Any
 
 from jetbridge.api.jetbridge import volume_files
 from jetbridge.api.services import ApiServices
@@ -20,6 +19,7 @@ from jetbridge.model import recovery
 from jetbridge.model.context import RequestContext
 from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.image import Image, ImageStatus
+from jetbridge.views.audit import AuditFindingView
 
 
 def listing(services: ApiServices, context: RequestContext, host: str | None = None) -> list[UnusedDisk]:
@@ -98,10 +98,10 @@ def update_holds(services: ApiServices, disks: list[UnusedDisk]) -> None:
     services.database.write(lambda conn: restore_holds.store_shelved_images(conn, shelved))
 
 
-def image_findings(services: ApiServices, context: RequestContext) -> list[dict[str, Any]]:
+def image_findings(services: ApiServices, context: RequestContext) -> list[AuditFindingView]:
     """Return the audit's findings about images. They belong to no host. ``ledger`` is a finding's category."""
 
-    def finding(subject: str, text: str) -> dict[str, Any]:
+    def finding(subject: str, text: str) -> AuditFindingView:
         return {"host": "", "ledger": "images", "subject": subject, "text": text, "notice": False}
 
     def text(disk: UnusedDisk) -> str:

@@ -2,28 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
-from typing import Any
 
 from fastapi import APIRouter
 
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.jetbridge.access import PREFIX
-from jetbridge.api.jetbridge.names import NamesOf
+from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.api.times import parse_time
 from jetbridge.db import holdings, load
 from jetbridge.db.clock import utcnow
 from jetbridge.db.holdings import Holding
 from jetbridge.errors import Invalid
 from jetbridge.quota.device_hours import GROUPINGS, busy_hours, device_hours
+from jetbridge.views.usage import Grouping, UsageGroup, UsageReport, UsageRow
 
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/usage", dependencies=[needs("jetbridge:usage")])
+@router.get("/usage", dependencies=[needs("jetbridge:usage")], **returns(UsageReport))
 def usage(
     call: ComputeCall,
     names: NamesOf,
@@ -31,7 +32,7 @@ def usage(
     end: str | None = None,
     by: str = "project,user,model",
     project: str | None = None,
-) -> Any:
+) -> UsageReport:
     """Report the device hours between ``start`` and ``end``, in ``rows`` that are grouped as ``by`` says."""
     groupings, (period_start, period_end) = _groupings(by), _period(start, end)
     if project:
@@ -50,17 +51,35 @@ def usage(
         times = load.busy_times(conn, period_start, period_end, scope)
         again = holdings.in_period(conn, period_start, period_end, scope) if times else ()
         busy = busy_hours(again, times, (period_start, period_end), groupings, utcnow())
-    names_by_grouping = {"project": names.projects, "user": names.users, "server": servers}
-    rows = []
+    rows: list[UsageRow] = []
     for key, value in hours.items():
-        row: dict[str, Any] = dict(zip(groupings, key, strict=True))
-        for name in filter(names_by_grouping.__contains__, groupings):
-            row |= {f"{name}_id": row[name], name: names_by_grouping[name].get(row[name], row[name])}
+        group = _group_view(zip(groupings, key, strict=True), names, servers)
         measured, used = busy.get(key, (0, None))
-        rows.append({**row, "device_hours": value, "busy_hours": used, "measured_hours": measured})
+        rows.append({**group, "device_hours": value, "busy_hours": used, "measured_hours": measured})
     rows.sort(key=lambda row: [row[name] for name in groupings])
-    period = {"start": timestamp(period_start), "end": timestamp(period_end)}
-    return {**period, "by": groupings, "total_hours": sum(hours.values()), "rows": rows}
+    return {
+        "start": timestamp(period_start),
+        "end": timestamp(period_end),
+        "by": groupings,
+        "total_hours": sum(hours.values()),
+        "rows": rows,
+    }
+
+
+def _group_view(values: Iterable[tuple[Grouping, str]], names: Names, servers: Mapping[str, str]) -> UsageGroup:
+    """Return the fields that identify a row. A project, user or server is shown by name, with its ID beside it."""
+    group: UsageGroup = {}
+    ids: UsageGroup = {}
+    for grouping, value in values:
+        if grouping == "project":
+            group["project"], ids["project_id"] = names.projects.get(value, value), value
+        elif grouping == "user":
+            group["user"], ids["user_id"] = names.users.get(value, value), value
+        elif grouping == "server":
+            group["server"], ids["server_id"] = servers.get(value, value), value
+        else:
+            group[grouping] = value
+    return group | ids
 
 
 def _collect_server_names(found: Iterable[Holding], names: dict[str, str]) -> Iterator[Holding]:
@@ -69,11 +88,11 @@ def _collect_server_names(found: Iterable[Holding], names: dict[str, str]) -> It
         yield holding
 
 
-def _groupings(text: str) -> list[str]:
+def _groupings(text: str) -> list[Grouping]:
     names = list(dict.fromkeys(name.strip() for name in text.split(",")))
     if not set(names) <= set(GROUPINGS):
         raise Invalid(f"Invalid grouping by={text!r}: use one or more of {', '.join(GROUPINGS)}, separated by commas.")
-    return names
+    return sorted((each for each in GROUPINGS if each in names), key=names.index)
 
 
 def _period(start: str | None, end: str | None) -> tuple[datetime, datetime]:

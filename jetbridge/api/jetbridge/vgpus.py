@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import Any
 
 from fastapi import APIRouter
 
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import compute_nodes, vgpu_cards, vgpus
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
@@ -17,12 +17,13 @@ from jetbridge.db.vgpu_cards import ListedCard
 from jetbridge.db.vgpus import ListedVgpu
 from jetbridge.mdev.cards import CardType
 from jetbridge.mdev.values import Instance, Kind, State
+from jetbridge.views.vgpus import VgpuList, VgpuTypeList, VgpuTypeView, VgpuView
 
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/vgpus/types", dependencies=[needs("jetbridge:devices:list")])
-def types(services: ServicesOf, context: ContextOf, host: str | None = None) -> Any:
+@router.get("/vgpus/types", dependencies=[needs("jetbridge:devices:list")], **returns(VgpuTypeList))
+def types(services: ServicesOf, context: ContextOf, host: str | None = None) -> VgpuTypeList:
     """List the vGPU ``types`` of each card, with their ``total`` and how many are ``used``."""
     with services.database.read() as conn:
         if host is not None:
@@ -34,18 +35,15 @@ def types(services: ServicesOf, context: ContextOf, host: str | None = None) -> 
         )
     return {
         "types": [
-            {
-                **_type_view(card, kind, used[card.host, card.card.name, kind.type]),
-                "host_state": "up" if card.host in up else "down",
-            }
+            _type_view(card, kind, used[card.host, card.card.name, kind.type], is_up=card.host in up)
             for card in cards
             for kind in card.card.types
         ]
     }
 
 
-@router.get("/vgpus", dependencies=[needs("jetbridge:devices:list")])
-def listing(services: ServicesOf, context: ContextOf, host: str | None = None) -> Any:
+@router.get("/vgpus", dependencies=[needs("jetbridge:devices:list")], **returns(VgpuList))
+def listing(services: ServicesOf, context: ContextOf, host: str | None = None) -> VgpuList:
     """List the ``vgpus``, including those that Jetbridge did not create."""
     with services.database.read() as conn:
         if host is not None:
@@ -57,8 +55,7 @@ def listing(services: ServicesOf, context: ContextOf, host: str | None = None) -
     return {"vgpus": sorted([*ours, *foreign], key=lambda view: (view["host"], view["parent"], view["uuid"] or ""))}
 
 
-def _type_view(card: ListedCard, kind: CardType, used: int) -> dict[str, Any]:
-    """Return the view of a vGPU type. ``total`` and ``resource_class`` are null if it is not enabled on that card."""
+def _type_view(card: ListedCard, kind: CardType, used: int, *, is_up: bool) -> VgpuTypeView:
     return {
         "host": card.host,
         "parent": card.card.name,
@@ -71,10 +68,11 @@ def _type_view(card: ListedCard, kind: CardType, used: int) -> dict[str, Any]:
         "resource_class": kind.resource_class,
         "total": kind.total,
         "used": used,
+        "host_state": "up" if is_up else "down",
     }
 
 
-def _vgpu_view(one: ListedVgpu, types_of_card: set[str] | None) -> dict[str, Any]:
+def _vgpu_view(one: ListedVgpu, types_of_card: set[str] | None) -> VgpuView:
     """Return the view of a vGPU. Only an mdev shows a UUID: that of a vendor-specific VF is internal."""
     missing = one.vgpu.state is State.READY and types_of_card is not None and one.vgpu.type not in types_of_card
     return {
@@ -92,7 +90,7 @@ def _vgpu_view(one: ListedVgpu, types_of_card: set[str] | None) -> dict[str, Any
     }
 
 
-def _foreign_view(card: ListedCard, instance: Instance) -> dict[str, Any]:
+def _foreign_view(card: ListedCard, instance: Instance) -> VgpuView:
     return {
         "uuid": instance.uuid or None,
         "host": card.host,

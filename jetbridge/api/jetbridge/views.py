@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from datetime import datetime
-from typing import Any
-
+from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.jetbridge import space
 from jetbridge.db.cleanings import Cleaning
 from jetbridge.db.compute_nodes import ComputeNode, Usage
@@ -17,9 +14,12 @@ from jetbridge.pci.pool import Pool
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.used import MARK, RESERVED, USED
 from jetbridge.pci.wiring import Partition, Wiring
+from jetbridge.views.devices import CleaningView, DeviceHealth, DeviceView, PartitionView
+from jetbridge.views.hosts import HostFacts
+from jetbridge.views.pools import PoolView
 
 
-def device_view(listed: ListedDevice, cleaning: Cleaning | None) -> dict[str, Any]:
+def device_view(listed: ListedDevice, cleaning: Cleaning | None) -> DeviceView:
     """Return the view of a device. ``cleaning`` is its last cleaning."""
     device, wiring = listed.device, listed.device.wiring or Wiring()
     return {
@@ -46,7 +46,7 @@ def device_view(listed: ListedDevice, cleaning: Cleaning | None) -> dict[str, An
         "used": not device.owned and device.extra_info.get(MARK) in (USED, RESERVED),
         "rp_uuid": device.extra_info.get("rp_uuid"),
         "cleaning": None if cleaning is None else _cleaning_view(cleaning),
-        "health": health_view(device.problem),
+        "health": None if device.problem is None else health_view(device.problem),
         "unit": wiring.unit,
         "companions": list(wiring.companions),
         "companion_of": wiring.primary,
@@ -56,19 +56,19 @@ def device_view(listed: ListedDevice, cleaning: Cleaning | None) -> dict[str, An
     }
 
 
-def health_view(problem: Problem | None) -> dict[str, str] | None:
-    return None if problem is None else {"code": problem.code, "reason": problem.cause, "fix": problem.fix}
+def health_view(problem: Problem) -> DeviceHealth:
+    return {"code": problem.code, "reason": problem.cause, "fix": problem.fix}
 
 
-def partition_view(partition: Partition) -> dict[str, Any]:
+def partition_view(partition: Partition) -> PartitionView:
     return {"id": partition.name, "gpus": list(partition.gpus), "switches": list(partition.switches)}
 
 
-def _cleaning_view(cleaning: Cleaning) -> dict[str, Any]:
+def _cleaning_view(cleaning: Cleaning) -> CleaningView:
     return {
         "state": cleaning.state,
         "command": cleaning.command,
-        "started_at": _time(cleaning.started_at),
+        "started_at": timestamp(cleaning.started_at),
         "exit_code": cleaning.exit_code,
         "seconds": cleaning.seconds,
         "output": cleaning.output,
@@ -76,7 +76,7 @@ def _cleaning_view(cleaning: Cleaning) -> dict[str, Any]:
     }
 
 
-def pool_view(host: str, pool: Pool) -> dict[str, Any]:
+def pool_view(host: str, pool: Pool) -> PoolView:
     return {
         "host": host,
         "vendor_id": pool.vendor_id,
@@ -91,25 +91,14 @@ def pool_view(host: str, pool: Pool) -> dict[str, Any]:
     }
 
 
-def host_view(
-    node: ComputeNode,
-    usage: Usage,
-    service: Service | None,
-    alive: bool,
-    devices: Mapping[str, int],
-    report_error: str | None,
-    free: Space | None,
-) -> dict[str, Any]:
-    """Return the view of a host.
-
-    ``devices`` counts its devices by status. ``report_error`` says why its last report to Placement failed.
-    """
+def host_facts(
+    node: ComputeNode, usage: Usage, service: Service | None, report_error: str | None, free: Space | None
+) -> HostFacts:
     return {
         "id": node.id,
         "uuid": node.uuid,
         "host": node.host,
         "hypervisor_type": node.hypervisor_type,
-        "state": "up" if alive else "down",
         "status": "disabled" if service is not None and service.disabled else "enabled",
         "forced_down": service is not None and service.forced_down,
         "disabled_reason": service.disabled_reason if service is not None else None,
@@ -126,9 +115,4 @@ def host_view(
         "disk_gb_used": usage.disk_gb,
         "space": space.view(free) if free else None,
         "servers": usage.servers,
-        "devices": dict(devices),
     }
-
-
-def _time(moment: datetime | None) -> str | None:
-    return None if moment is None else moment.replace(microsecond=0).isoformat() + "Z"
