@@ -34,7 +34,7 @@ PANELS = (
             "capacity": "member.quota:capacity",
             "deadline": "member.deadline:deadline",
             "change-flavor": "member.change_flavor:change_flavor",
-            "notices": "member.notices:app",
+            "notices": "admin.channels:notices",
         },
     ),
     Panel(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import typer
 
@@ -15,6 +15,7 @@ from jetbridge.reasons import counted
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.audit import AuditReport
 
 HOSTS_PER_REQUEST = 16
 """The API audits this many hosts at once, so a request lasts no longer than the timeout of one host."""
@@ -47,24 +48,21 @@ def audit(service: Service, host: Host = None, as_json: Json = False) -> None:
         )
         for name, error in report["unseen"].items():
             typer.echo(f"{name}: can't be audited: {error}")
-    if any(not each.get("notice") for each in report["findings"]) or report["unseen"]:
+    if any(not each["notice"] for each in report["findings"]) or report["unseen"]:
         raise typer.Exit(FAILURE)
 
 
-def _audit_in_pages(client: Client, host: str | None) -> dict[str, Any]:
-    """Merge the pages into one report. Progress goes to stderr: a bar on a terminal, otherwise a line per page.
-
-    ``unseen`` maps each unreachable host to its error. A finding's ``ledger`` names the system whose record differs.
-    """
+def _audit_in_pages(client: Client, host: str | None) -> AuditReport:
+    """Merge the pages into one report. Progress goes to stderr: a bar on a terminal, otherwise a line per page."""
     from rich.console import Console
     from rich.progress import MofNCompleteColumn, Progress
 
-    report: dict[str, Any] = {"hosts": 0, "findings": [], "unseen": {}}
+    report: AuditReport = {"hosts": 0, "findings": [], "unseen": {}}
     columns, terminal = (*Progress.get_default_columns(), MofNCompleteColumn()), sys.stderr.isatty()
     with Progress(*columns, console=Console(stderr=True), transient=True, disable=not terminal) as bar:
         task, marker = bar.add_task("Auditing hosts", total=None), None
         while True:
-            page = client.get("/jetbridge/v1/audit", host=host, marker=marker, limit=str(HOSTS_PER_REQUEST))
+            page = client.status.audit(host, marker=marker, limit=HOSTS_PER_REQUEST)
             report["hosts"] += page["hosts"]
             report["findings"] += page["findings"]
             report["unseen"] |= page["unseen"]

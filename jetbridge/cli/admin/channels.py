@@ -8,11 +8,13 @@ from __future__ import annotations
 import enum
 import re
 import sys
-from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING, Annotated, Any
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from jetbridge.cli.member.notice_email import email
+from jetbridge.cli.member.notices import list_notices
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import note, print_json, print_table
@@ -22,10 +24,15 @@ from jetbridge.reasons import counted
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
-
-PATH = "/jetbridge/v1/channels"
+    from jetbridge.views.channels import ChannelHealth, ChannelResult, ChannelView
 
 channel = typer.Typer(no_args_is_help=True, help="Send notices by mail or to a chat.")
+
+# The group is assembled here, because members' commands do not import those of admins.
+notices = typer.Typer(rich_markup_mode="rich")
+notices.callback(invoke_without_command=True)(list_notices)
+notices.command()(email)
+notices.add_typer(channel, name="channel")
 
 Name = Annotated[str, typer.Argument(help="The channel's name.")]
 
@@ -62,9 +69,11 @@ def add_mail(
         raise CliError("no mail server was given: type it, or pass it as the first line of standard input", USAGE)
     login = _read_line("User on the mail server (Enter for none)")
     secret = read_password("Its password", new=False) if login else ""
-    mail = {"server": server, "security": security.value, "sender": sender, "user": login, "password": secret}
+    added = client.channels.add_mail(
+        server, sender=sender, test_to=to, security=security.value, user=login, password=secret
+    )
     done = f"Sent a test to {to}. To get notices, each user, also an admin, now runs `jetbridge notices email ADDRESS`."
-    _put(client, "mail", {"mail": mail, "test_to": to}, as_json, done)
+    _print_added(added, as_json, done)
 
 
 @channel.command("add-chat")
@@ -99,8 +108,8 @@ def add_chat(
     client = _connect(service)
     if not (secret := read_password("The chat's URL (hidden)", new=False)):
         raise CliError("no URL was given: paste it, or pass it on standard input", USAGE)
-    body = {"url": secret, "projects": project or [], "for_admins": admins}
-    _put(client, name, body, as_json, f"Sent a test to channel {name}. It gets new notices from now on.")
+    added = client.channels.add_chat(name, secret, projects=project or (), for_admins=admins)
+    _print_added(added, as_json, f"Sent a test to channel {name}. It gets new notices from now on.")
 
 
 @channel.command("list")
@@ -112,14 +121,13 @@ def list_channels(service: Service, as_json: Json = False) -> None:
 
       jetbridge notices channel list
     """
-
-    answer = service.connect().get(PATH)
+    found = service.connect().channels.list()
     if as_json:
-        print_json(answer)
+        print_json({"channels": found})
         return
     rows = (
         (each["name"], each["service"], _gets(each), each["waiting"], "; ".join(problems(each)) or "ok")
-        for each in answer["channels"]
+        for each in found
     )
     empty = "no channels: `jetbridge notices channel add-mail` or `jetbridge notices channel add-chat` sets one up"
     print_table(("NAME", "SERVICE", "NOTICES OF", "WAITING", "STATE"), rows, empty=empty)
@@ -140,9 +148,7 @@ def send_test(
 
       jetbridge notices channel test ops
     """
-    from jetbridge.client.session import segment
-
-    service.connect().post(f"{PATH}/{segment(name)}/test", {"test_to": to})
+    service.connect().channels.send_test(name, to)
     print(f"Sent a test to {to or f'channel {name}'}.")
 
 
@@ -155,13 +161,11 @@ def remove(service: Service, name: Name) -> None:
 
       jetbridge notices channel remove ops
     """
-    from jetbridge.client.session import segment
-
-    service.connect().send("DELETE", f"{PATH}/{segment(name)}", {})
+    service.connect().channels.remove(name)
     print(f"Removed channel {name}.")
 
 
-def problems(health: Mapping[str, Any]) -> Iterator[str]:
+def problems(health: ChannelHealth) -> Iterator[str]:
     """Describe what is wrong with a channel."""
     if health["error"]:
         yield f"failing since {health['failing_since']}: {health['error']}"
@@ -175,7 +179,7 @@ def _connect(service: Service) -> Client:
     """Connect, and learn of a missing role before the user types a secret."""
 
     client = service.connect()
-    client.get(PATH)
+    client.channels.list()
     return client
 
 
@@ -185,19 +189,16 @@ def _read_line(prompt: str) -> str:
     return read_password(prompt, new=False).strip()
 
 
-def _put(client: Client, name: str, body: Mapping[str, Any], as_json: bool, done: str) -> None:
-    from jetbridge.client.session import segment
-
-    answer = client.send("PUT", f"{PATH}/{segment(name)}", {}, body)
+def _print_added(added: ChannelResult, as_json: bool, done: str) -> None:
     if as_json:
-        print_json(answer)
+        print_json(added)
     else:
         print(done)
-    if not answer["has_links"]:
+    if not added["has_links"]:
         note("messages have no link to the console until [api]public_endpoint is set")
 
 
-def _gets(view: Mapping[str, Any]) -> list[str]:
+def _gets(view: ChannelView) -> list[str]:
     if view["name"] == "mail":
         return ["each user with an address"]
     return [f"project {each['name']}" for each in view["projects"]] + (["admins"] if view["for_admins"] else [])

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.own_servers import Others, resolve
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import some
+
+if TYPE_CHECKING:
+    from jetbridge.views.devices import UnhealthyDevice
 
 Host = Annotated[
     str | None,
@@ -32,10 +36,8 @@ def disable(service: Service, host: DeviceHost, address: Address, reason: Reason
       jetbridge devices disable gpu001 0000:3b:00.0 --reason "fan noise"
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import segment
 
-    path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/disable"
-    result = service.connect().post(path, {"reason": reason})
+    result = service.connect().devices.disable(host, address, reason)
     if as_json:
         print_json(result)
         return
@@ -57,10 +59,8 @@ def enable(service: Service, host: DeviceHost, address: Address, reason: Reason 
       jetbridge devices enable gpu001 0000:3b:00.0
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import segment
 
-    path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/enable"
-    result = service.connect().post(path, {"reason": reason})
+    result = service.connect().devices.enable(host, address, reason)
     problem = result["health"]
     if as_json:
         print_json(result)
@@ -88,9 +88,9 @@ def replace(
       jetbridge devices replace trainer
     """
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.client.session import segment
 
-    result = service.connect().post(f"/jetbridge/v1/servers/{segment(server)}/replace-devices", {})
+    client = service.connect()
+    result = client.devices.replace(resolve(client, server, Others.CHANGE).id)
     if as_json:
         print_json(result)
         return
@@ -110,20 +110,22 @@ def health(service: Service, host: Host = None, as_json: Json = False) -> None:
     """
     from jetbridge.cli.shared.output import print_json
 
-    found = service.connect().get("/jetbridge/v1/device-health", host=host)["devices"]
+    found = service.connect().devices.unhealthy(host)
     if as_json:
         print_json(found)
     else:
-        by_problem: dict[tuple[str, str], dict[str, Any]] = {}
-        for each in found:  # the VFs and companion functions (such as audio) of a card repeat its problem
-            by_problem.setdefault((each["host"], str(each["health"])), {**each, "addresses": []})["addresses"].append(
-                each["address"]
-            )
-        template = "{host} {0} {condition}: {health[reason]} {health[fix]}"
-        lines = [template.format(some(each["addresses"]), **each) for each in by_problem.values()]
-        typer.echo("\n".join(lines) or "No device is held back.")
+        typer.echo("\n".join(_problem_lines(found)) or "No device is held back.")
     if found:
         raise typer.Exit(FAILURE)
+
+
+def _problem_lines(devices: list[UnhealthyDevice]) -> list[str]:
+    """Return one line for each problem. The VFs and companion functions (such as audio) of a card repeat its problem."""
+    addresses: dict[tuple[str, str], list[str]] = {}
+    for each in devices:
+        problem = f"{each['condition']}: {each['health']['reason']} {each['health']['fix']}"
+        addresses.setdefault((each["host"], problem), []).append(each["address"])
+    return [f"{host} {some(affected)} {problem}" for (host, problem), affected in addresses.items()]
 
 
 @with_service
@@ -139,7 +141,7 @@ def partitions(service: Service, host: Host = None, as_json: Json = False) -> No
     """
     from jetbridge.cli.shared.output import print_json, print_table
 
-    found = service.connect().get("/jetbridge/v1/partitions", host=host)["partitions"]
+    found = service.connect().devices.partitions(host)
     if as_json:
         print_json(found)
         return

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -11,7 +11,12 @@ from jetbridge.cli.admin import device_upkeep
 from jetbridge.cli.admin.device_upkeep import Host as Host
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.options import Json, runs_subcommand
+from jetbridge.cli.shared.own_servers import Others, resolve
 from jetbridge.cli.shared.service import Service, with_service
+
+if TYPE_CHECKING:
+    from jetbridge.views.devices import DeviceView
+    from jetbridge.views.vgpus import VgpuView
 
 devices = typer.Typer(invoke_without_command=True)
 for _command in device_upkeep.COMMANDS:
@@ -58,7 +63,8 @@ def listing(
     from jetbridge.cli.shared.output import print_json, print_table
 
     client = service.connect()
-    found = client.get("/jetbridge/v1/devices", host=host, status=status, server=server)["devices"]
+    server_id = None if server is None else resolve(client, server, Others.READ).id
+    found = client.devices.list(host, status=status, server=server_id)
     if as_json:
         print_json(found)
         return
@@ -73,7 +79,7 @@ def listing(
             shown_status(each),
             shown_server(each),
             shown_tags(each["tags"]),
-            each.get("product_name"),
+            each["product_name"],
         )
         for each in found
     ]
@@ -84,36 +90,36 @@ def listing(
             typer.echo(f"{each['host']} {each['address']}: {note}")
 
 
-def shown_tags(tags: Mapping[str, Any]) -> Mapping[str, Any]:
+def shown_tags(tags: Mapping[str, str | None]) -> Mapping[str, str | None]:
     """Omit ``remote_managed=false``, which every function of an SR-IOV card has by default."""
     return {tag: value for tag, value in tags.items() if (tag, value) != ("remote_managed", "false")}
 
 
-def shown_status(device: Mapping[str, Any]) -> str:
+def shown_status(device: DeviceView) -> str:
     """The status, or the condition that keeps a device from being offered."""
     condition = "used" if device["condition"] == "ok" and device["used"] else device["condition"]
-    return str(device["status"]) if condition == "ok" else f"{device['status']} ({condition})"
+    return device["status"] if condition == "ok" else f"{device['status']} ({condition})"
 
 
-def shown_server(device: Mapping[str, Any]) -> str | None:
+def shown_server(device: DeviceView | VgpuView) -> str | None:
     """Return the name of the server that owns a device or vGPU."""
-    name: str | None = device["server_name"] or device["instance_uuid"]
+    name = device["server_name"] or device["instance_uuid"]
     return f"{name} (deleted)" if device["server_deleted"] else name
 
 
-def deleted_note(device: Mapping[str, Any]) -> str | None:
+def deleted_note(device: DeviceView | VgpuView) -> str | None:
     """Explain why a deleted server still owns a device or vGPU."""
     if not device["server_deleted"]:
         return None
     return f"its server {device['instance_uuid']} is deleted; it is freed when host {device['host']} is back"
 
 
-def health_note(device: Mapping[str, Any]) -> str | None:
-    problem = device.get("health")
+def health_note(device: DeviceView) -> str | None:
+    problem = device["health"]
     return f"{problem['reason']} {problem['fix']}" if problem else None
 
 
-def cleaning_note(device: Mapping[str, Any]) -> str | None:
+def cleaning_note(device: DeviceView) -> str | None:
     """Describe the state of a device that awaits cleaning."""
     if device["condition"] != "cleaning" and not device["used"]:
         return None
@@ -157,10 +163,8 @@ def clean(
       jetbridge devices clean gpu001 0000:3b:00.0 --by-hand
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import segment
 
-    path = f"/jetbridge/v1/hosts/{segment(host)}/devices/{segment(address)}/clean"
-    result = service.connect().post(path, {"by_hand": by_hand})
+    result = service.connect().devices.clean(host, address, by_hand=by_hand)
     if as_json:
         print_json(result)
     elif result["state"] == "running":

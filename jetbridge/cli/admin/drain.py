@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import signal
 import sys
+import threading
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -18,11 +19,20 @@ from jetbridge.cli.shared.output import cell, note, print_json, print_table, war
 from jetbridge.cli.shared.progress import POLL_SECONDS, progress_bar
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.api import Client
-from jetbridge.client.session import segment
 from jetbridge.reasons import counted
 
+if TYPE_CHECKING:
+    from jetbridge.views.drains import (
+        DrainPlan,
+        DrainView,
+        PlannedServerMove,
+        PlannedVolumeMove,
+        ServerMove,
+        VolumeMove,
+    )
+
 UNDER_WAY = ("waiting", "moving", "confirming")
-NOUNS = ("server", "volume")
+REPEAT = "Fix the causes and repeat the command"
 
 
 @with_service
@@ -59,76 +69,115 @@ def drain(
         raise CliError(
             "give only one of --dry-run, --no-wait, --status and --cancel; the last two take no --reason", USAGE
         )
-    client, path = service.connect(), f"/jetbridge/v1/hosts/{segment(host)}/drain"
-    if status or cancel:
-        _print_drain(host, client.send("DELETE" if cancel else "GET", path, {})["drain"], as_json)
-        return
-    if dry_run:
-        result = {**_show_plan(client, path, as_json), "host": host}
-        left = {noun: [each for each in result.get(f"{noun}s", ()) if not each["destination"]] for noun in NOUNS}
+    client = service.connect()
+    if status:
+        _print_drain(host, client.drains.latest(host), as_json)
+    elif cancel:
+        _print_drain(host, client.drains.cancel(host), as_json)
+    elif dry_run:
+        _dry_run(client, host, as_json)
     else:
-        result = client.get(path)["drain"]
-        already_running = result is not None and result["running"]
-        if already_running:
-            note(f"{host} is already being drained" + (", so --reason is not applied" if reason else ""))
-        servers = [] if already_running else _show_plan(client, path, as_json)["servers"]
-        if sys.stdin.isatty() and not yes and not already_running:
-            restarts = counted(sum(server["restarts"] for server in servers), "server")
-            typer.confirm(f"Disable {host} and restart {restarts}?", abort=True, err=True)
-        with _cancel_on_interrupt(client, path, host):
-            if not already_running:
-                result = _start(client, path, servers, reason)
-                note(f"{host} is disabled. To undo: openstack compute service set --enable {host} nova-compute")
-            if no_wait:
-                _print_drain(host, result, as_json)
-                return
-            result = _watch(client, path, result)
-        plan = client.get(f"{path}-plan")  # includes what arrived after the first plan
-        left = {noun: plan.get(f"{noun}s", ()) for noun in NOUNS}
+        _run(client, host, reason, yes=yes, no_wait=no_wait, as_json=as_json)
+
+
+def _dry_run(client: Client, host: str, as_json: bool) -> None:
+    plan = client.drains.plan(host)
+    servers = sum(each["destination"] is None for each in plan["servers"])
+    volumes = sum(each["destination"] is None for each in plan["volumes"])
     if as_json:
-        print_json(
-            {**result, "dry_run": dry_run, "remaining": len(left["server"]), "remaining_volumes": len(left["volume"])}
-        )
-    if remaining := " and ".join(counted(len(items), noun) for noun, items in left.items() if items):
-        problem = "cannot leave" if dry_run else "did not leave"
-        fix = "The drain was cancelled" if result.get("cancelled") else "Fix the causes and repeat the command"
-        raise CliError(f"{remaining} {problem} {host}. {fix}", FAILURE)
-    if not dry_run and not as_json:
+        print_json({**plan, "dry_run": True, "remaining": servers, "remaining_volumes": volumes})
+    else:
+        _print_plan(plan)
+    if servers or volumes:
+        raise CliError(f"{_count(servers, volumes)} cannot leave {host}. {REPEAT}", FAILURE)
+
+
+def _run(client: Client, host: str, reason: str | None, *, yes: bool, no_wait: bool, as_json: bool) -> None:
+    """Start a drain unless one is running, and watch it to its end."""
+    drain = client.drains.latest(host)
+    if drain is not None and drain["running"]:
+        note(f"{host} is already being drained" + (", so --reason is not applied" if reason else ""))
+    else:
+        moves = _confirmed_moves(client, host, yes=yes, as_json=as_json)
+        # A cancellation that overtook this request would find nothing to cancel, so Ctrl-C waits for the response.
+        with _cancel_on_interrupt(client, host), _interrupt_delayed():
+            drain = client.drains.start(host, reason=reason, moves=moves)
+            note(f"{host} is disabled. To undo: openstack compute service set --enable {host} nova-compute")
+    with _cancel_on_interrupt(client, host):
+        if no_wait:
+            _print_drain(host, drain, as_json)
+            return
+        drain = _watch(client, host, drain)
+    _report_end(client, host, drain, as_json)
+
+
+def _confirmed_moves(client: Client, host: str, *, yes: bool, as_json: bool) -> dict[str, str]:
+    """Show the plan, and ask on a terminal. Return each server's destination, so that no other server is restarted."""
+    plan = client.drains.plan(host)
+    if not as_json:
+        _print_plan(plan)
+    if sys.stdin.isatty() and not yes:
+        restarts = counted(sum(server["restarts"] for server in plan["servers"]), "server")
+        typer.confirm(f"Disable {host} and restart {restarts}?", abort=True, err=True)
+    return {server["id"]: server["destination"] for server in plan["servers"] if server["destination"]}
+
+
+def _report_end(client: Client, host: str, drain: DrainView, as_json: bool) -> None:
+    """Raise ``CliError`` unless the host is empty."""
+    left = client.drains.plan(host)  # unlike the drain, a new plan includes what has arrived meanwhile
+    servers, volumes = len(left["servers"]), len(left["volumes"])
+    if as_json:
+        print_json({**drain, "dry_run": False, "remaining": servers, "remaining_volumes": volumes})
+    if servers or volumes:
+        advice = "The drain was cancelled" if drain["cancelled"] else REPEAT
+        raise CliError(f"{_count(servers, volumes)} did not leave {host}. {advice}", FAILURE)
+    if not as_json:
         print(f"{host} is empty")
 
 
+def _count(servers: int, volumes: int) -> str:
+    counts = {"server": servers, "volume": volumes}
+    return " and ".join(counted(count, noun) for noun, count in counts.items() if count)
+
+
 @contextmanager
-def _cancel_on_interrupt(client: Client, path: str, host: str) -> Iterator[None]:
+def _cancel_on_interrupt(client: Client, host: str) -> Iterator[None]:
     try:
         yield
     except KeyboardInterrupt:
-        client.send("DELETE", path, {})
+        client.drains.cancel(host)
         note(f"the drain stops after its current move. See: jetbridge hosts drain {host} --status")
         raise
 
 
-def _start(client: Client, path: str, servers: Sequence[Mapping[str, Any]], reason: str | None) -> Any:
-    """Start the drain. Ctrl-C is delayed until then, because an earlier cancellation would find nothing to cancel."""
-    moves = {server["id"]: server["destination"] for server in servers if server["destination"]}
-    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
+@contextmanager
+def _interrupt_delayed() -> Iterator[None]:
+    """Deliver a Ctrl-C only when the block has ended. This takes a handler, because Windows has no signal mask."""
+    if threading.current_thread() is not threading.main_thread():  # only that one is interrupted
+        yield
+        return
+    received: list[int] = []
+    previous = signal.signal(signal.SIGINT, lambda number, frame: received.append(number))
     try:
-        return client.post(path, {"reason": reason, "moves": moves})["drain"]
+        yield
     finally:
-        signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGINT})
+        signal.signal(signal.SIGINT, previous)
+        if received:
+            signal.raise_signal(signal.SIGINT)
 
 
-def _watch(client: Client, path: str, drain: Any) -> Any:
+def _watch(client: Client, host: str, drain: DrainView) -> DrainView:
     """Print the progress and the result of each move. Return the drain when it has ended."""
 
-    def poll() -> Any:
+    def poll() -> DrainView:
         time.sleep(POLL_SECONDS)
         try:
-            latest = client.get(path)["drain"]
+            latest = client.drains.latest(host)
         except CliError as error:
             raise CliError(
                 f"{error.message}. The drain is not cancelled. Repeat the command to watch it", error.code
             ) from None
-        if latest["id"] != drain["id"]:
+        if latest is None or latest["id"] != drain["id"]:
             raise CliError("the drain has ended and another has started. Repeat the command to watch that one")
         return latest
 
@@ -139,9 +188,10 @@ def _watch(client: Client, path: str, drain: Any) -> Any:
         if server["state"] in UNDER_WAY:
             with progress_bar(f"{label}: moving to {server['destination']}") as show:
                 while server["state"] in UNDER_WAY:
-                    show(server["progress"])
-                    if server["reason"] not in (None, reason):
-                        warn(reason := server["reason"])
+                    show(server["progress"] or 0)
+                    if server["reason"] and server["reason"] != reason:
+                        reason = server["reason"]
+                        warn(reason)
                     drain = poll()
                     server = _moves(drain)[index]
         print(f"{label}: {_outcome(server)}", file=sys.stderr)
@@ -150,55 +200,52 @@ def _watch(client: Client, path: str, drain: Any) -> Any:
     return drain
 
 
-def _moves(drain: Mapping[str, Any]) -> list[Any]:
-    return [*drain["servers"], *drain.get("volumes", ())]
+def _moves(drain: DrainView) -> list[ServerMove | VolumeMove]:
+    return [*drain["servers"], *drain["volumes"]]
 
 
-def _outcome(server: Mapping[str, Any]) -> str:
-    state = "done" if server["moved"] else str(server["state"])
+def _outcome(server: ServerMove | VolumeMove) -> str:
+    state = "done" if server["moved"] else server["state"]
     return f"{state}: {cell(server['reason'])}" if server["reason"] else state
 
 
-def _print_drain(host: str, drain: Mapping[str, Any] | None, as_json: bool) -> None:
+def _print_drain(host: str, drain: DrainView | None, as_json: bool) -> None:
     if drain is None:
         raise CliError(f"no drain of {host} is recorded", NOT_FOUND)
     if as_json:
         print_json(drain)
         return
-    running_text, ended_text = (
-        ("stops after its current move", "was cancelled") if drain["cancelled"] else ("is running", "has ended")
-    )
-    print(f"the drain of {host} {running_text if drain['running'] else ended_text}")
+    if drain["running"]:
+        state = "stops after its current move" if drain["cancelled"] else "is running"
+    else:
+        state = "was cancelled" if drain["cancelled"] else "has ended"
+    print(f"the drain of {host} {state}")
     rows = [(server["name"], server["destination"], _outcome(server)) for server in drain["servers"]]
     print_table(("SERVER", "DESTINATION", "STATE"), rows, empty=f"{host} had no servers")
-    if rows := [(each["name"], each["destination"], _outcome(each)) for each in drain.get("volumes", ())]:
+    if rows := [(each["name"], each["destination"], _outcome(each)) for each in drain["volumes"]]:
         print()
         print_table(("VOLUME", "DESTINATION", "STATE"), rows, empty="")
 
 
-def _show_plan(client: Client, path: str, as_json: bool) -> dict[str, Any]:
-    def action(server: Mapping[str, Any]) -> str:
-        if server["destination"] is None:
-            return f"cannot move: {server['reason']}"
-        if server.get("is_starting"):
-            return f"moves to {server['destination']}, and its start goes on"
-        return (
-            f"restarts on {server['destination']}"
-            if server["restarts"]
-            else f"moves to {server['destination']}, stays off"
-        )
-
-    plan = client.get(f"{path}-plan")
-    if not as_json:
-        rows = [(server["name"], server["status"], server["flavor"], action(server)) for server in plan["servers"]]
-        print_table(("SERVER", "STATUS", "FLAVOR", "PLAN"), rows, empty=f"{plan['host']} has no servers")
-        if volumes := plan.get("volumes"):
-            print()
-            print_table(("VOLUME", "KIND", "SIZE", "PLAN"), [_volume_row(each) for each in volumes], empty="")
-        sys.stdout.flush()
-    return dict(plan)
+def _print_plan(plan: DrainPlan) -> None:
+    rows = [(server["name"], server["status"], server["flavor"], _planned_action(server)) for server in plan["servers"]]
+    print_table(("SERVER", "STATUS", "FLAVOR", "PLAN"), rows, empty=f"{plan['host']} has no servers")
+    if plan["volumes"]:
+        print()
+        print_table(("VOLUME", "KIND", "SIZE", "PLAN"), [_volume_row(each) for each in plan["volumes"]], empty="")
+    sys.stdout.flush()  # the question and the progress follow on stderr
 
 
-def _volume_row(volume: Mapping[str, Any]) -> tuple[str, ...]:
+def _planned_action(server: PlannedServerMove) -> str:
+    if server["destination"] is None:
+        return f"cannot move: {server['reason']}"
+    if server["is_starting"]:
+        return f"moves to {server['destination']}, and its start goes on"
+    if server["restarts"]:
+        return f"restarts on {server['destination']}"
+    return f"moves to {server['destination']}, stays off"
+
+
+def _volume_row(volume: PlannedVolumeMove) -> tuple[str, ...]:
     action = f"moves to {volume['destination']}" if volume["destination"] else f"cannot move: {volume['reason']}"
     return volume["name"], volume["kind"], f"{volume['size']} GiB", action

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import TYPE_CHECKING
 
 import typer
 
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import some
+
+if TYPE_CHECKING:
+    from jetbridge.views.hosts import FleetReload
 
 MAX_NAMED = 10
 """How many hosts are named for each kind of change. The rest are counted, and ``--json`` lists all."""
@@ -31,7 +33,7 @@ def reload(service: Service, as_json: Json = False) -> None:
     """
     from jetbridge.cli.shared.output import print_json
 
-    result: dict[str, Any] = service.connect().post("/jetbridge/v1/fleet/reload")
+    result = service.connect().hosts.reload_fleet()
     if as_json:
         print_json(result)
         return
@@ -39,12 +41,11 @@ def reload(service: Service, as_json: Json = False) -> None:
         typer.echo(line)
 
 
-def reload_lines(result: Mapping[str, Sequence[str]]) -> list[str]:
+def reload_lines(result: FleetReload) -> list[str]:
     removed_with_servers = result.get("kept", ())
-    shown = {**result, "removed": [name for name in result["removed"] if name not in removed_with_servers]}
-    lines = [
-        f"{change}: {some(shown[change], MAX_NAMED)}" for change in ("added", "removed", "changed") if shown.get(change)
-    ]
+    removed = [name for name in result["removed"] if name not in removed_with_servers]
+    changes = {"added": result["added"], "removed": removed, "changed": result["changed"]}
+    lines = [f"{change}: {some(hosts, MAX_NAMED)}" for change, hosts in changes.items() if hosts]
     lines += [f"{name} left the fleet but has servers: counts as down" for name in removed_with_servers]
     if result.get("waiting"):
         lines.append(f"waiting: {', '.join(result['waiting'])} (restart the service to apply these options)")

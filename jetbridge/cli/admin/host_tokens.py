@@ -36,10 +36,8 @@ def token(
     """
     from jetbridge.cli.shared.output import note, print_json, warn
     from jetbridge.client.proxies import is_local
-    from jetbridge.client.session import segment
 
-    body = {"expires_in": expires_in, "addresses": address or []}
-    issued = service.connect().post(f"/jetbridge/v1/hosts/{segment(name)}/token", body)
+    issued = service.connect().hosts.issue_token(name, expires_in=expires_in, addresses=address or ())
     if as_json:
         print_json(issued)
         return
@@ -65,7 +63,5 @@ def revoke(service: Service, name: Name) -> None:
 
       jetbridge hosts revoke gpu2
     """
-    from jetbridge.client.session import segment
-
-    service.connect().send("DELETE", f"/jetbridge/v1/hosts/{segment(name)}/credential", {})
+    service.connect().hosts.revoke(name)
     print(f"Revoked the access of host {name}. Its link ends at the next heartbeat, and its guests keep running.")

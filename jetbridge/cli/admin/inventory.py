@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import TYPE_CHECKING
 
 import typer
 
@@ -14,6 +14,10 @@ from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.options import Json, runs_subcommand
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import some
+
+if TYPE_CHECKING:
+    from jetbridge.views.hosts import HostView
+    from jetbridge.views.pools import PoolView
 
 MAX_ADDRESSES_SHOWN = 2
 
@@ -40,7 +44,7 @@ def pools(service: Service, host: Host = None, as_json: Json = False) -> None:
     """
     from jetbridge.cli.shared.output import print_json, print_table
 
-    found = service.connect().get("/jetbridge/v1/pools", host=host)["pools"]
+    found = service.connect().devices.pools(host)
     if as_json:
         print_json(found)
         return
@@ -54,18 +58,18 @@ def pools(service: Service, host: Host = None, as_json: Json = False) -> None:
             some([pool["address"] for pool in equal if pool["address"]], MAX_ADDRESSES_SHOWN),
             sum(pool["count"] for pool in equal),
             shown_tags(equal[0]["tags"]),
-            equal[0].get("product_name"),
+            equal[0]["product_name"],
         )
         for equal in _equal_pools(found)
     ]
     print_table(columns, rows, empty="no device is free" + (f" on {host}" if host else ""))
 
 
-def _equal_pools(found: Sequence[Mapping[str, Any]]) -> list[list[Mapping[str, Any]]]:
+def _equal_pools(found: Sequence[PoolView]) -> list[list[PoolView]]:
     """Group the pools that differ only in their address."""
-    groups: dict[tuple[Any, ...], list[Mapping[str, Any]]] = {}
+    groups: dict[tuple[object, ...], list[PoolView]] = {}
     for pool in found:
-        kind = (pool[key] for key in ("host", "vendor_id", "product_id", "dev_type", "numa_node"))
+        kind = pool["host"], pool["vendor_id"], pool["product_id"], pool["dev_type"], pool["numa_node"]
         groups.setdefault((*kind, *sorted(pool["tags"].items())), []).append(pool)
     return list(groups.values())
 
@@ -89,7 +93,7 @@ def hosts(service: Service, context: typer.Context, as_json: Json = False) -> No
     from jetbridge.cli.shared.output import print_json, print_table
     from jetbridge.model.space import size_text
 
-    found = service.connect().get("/jetbridge/v1/hosts")["hosts"]
+    found = service.connect().hosts.list()
     if as_json:
         print_json(found)
         return
@@ -103,7 +107,7 @@ def hosts(service: Service, context: typer.Context, as_json: Json = False) -> No
             f"{each['vcpus_used']}/{each['vcpus']}",
             f"{each['memory_mb_used']}/{each['memory_mb']}",
             f"{each['disk_gb_used']}/{each['disk_gb']}",
-            size_text(each["space"]["free_bytes"]) if each.get("space") else None,
+            size_text(each["space"]["free_bytes"]) if each["space"] else None,
             _device_counts(each),
             _note(each),
         )
@@ -112,22 +116,22 @@ def hosts(service: Service, context: typer.Context, as_json: Json = False) -> No
     print_table(columns, rows, empty="there are no hosts yet")
 
 
-def _note(host: Mapping[str, Any]) -> str:
+def _note(host: HostView) -> str:
     """Return the host's NOTE column: why its devices are unknown, or why it takes no servers."""
     forced = "forced down" if host["forced_down"] else None
-    low_space = host["space"]["text"] if host.get("space") and host["space"]["low"] else None
+    low_space = host["space"]["text"] if host["space"] and host["space"]["low"] else None
     notes = (low_space, host["probe_error"], _report_note(host), forced, host["disabled_reason"])
     return "; ".join(note for note in notes if note) or "-"
 
 
-def _report_note(host: Mapping[str, Any]) -> str | None:
+def _report_note(host: HostView) -> str | None:
     error = host["report_error"]
     if not host["reported"]:
         return f"not reported to Placement yet{f': {error}' if error else ''}"
     return f"its report to Placement fails: {error}" if error else None
 
 
-def _device_counts(host: Mapping[str, Any]) -> Mapping[str, int]:
+def _device_counts(host: HostView) -> Mapping[str, int]:
     """Return the host's DEVICES column: PCI devices by status, then the other kinds by name and state."""
     others = host.get("other_devices", {}).items()
     named = {f"{kind} {state}": count for kind, states in others for state, count in states.items()}

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from ipaddress import IPv4Address
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated, NamedTuple
 
 import typer
 
@@ -20,6 +20,15 @@ from jetbridge.reasons import some
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.network import (
+        AddressRange,
+        DestinationView,
+        FloatingOffer,
+        HostAllowanceView,
+        NetworkPermission,
+        NetworkView,
+        RefusedDestinationList,
+    )
 
 network = typer.Typer(no_args_is_help=True, help="Manage the routed network: floating IPs, and what guests may reach.")
 
@@ -35,9 +44,15 @@ Target = Annotated[
 Host = Annotated[str | None, typer.Option(help="Only the service of this host. Default: every host and controller.")]
 Project = Annotated[str | None, typer.Option(help="Only this project's guests, by name or id. Default: all.")]
 
-_PATH = "/jetbridge/v1/network"
-
 network.command()(adopt)
+
+
+class _Ports(NamedTuple):
+    """A service of hosts."""
+
+    protocol: str
+    first: int
+    last: int
 
 
 @network.command()
@@ -55,23 +70,25 @@ def show(service: Service, as_json: Json = False) -> None:
     from jetbridge.cli.shared.output import print_json
 
     client = service.connect()
-    found = client.get(_PATH)
-    if found.get("is_admin"):  # a service of an earlier release lacks the field, and the record
-        found |= _refusals(client)
+    found = client.network.show()
+    is_admin: bool = found.get("is_admin", False)  # a service of an earlier release lacks the field, and the record
+    refusals = _refusals(client) if is_admin else None
     if as_json:
-        print_json(found)
+        print_json({**found, **refusals} if refusals else found)
     elif found["neutron"]:
         print("Neutron manages the networks. Run `openstack network list`.")
     elif found["network"] is None:
         print("There is no routed network, so no port is filtered. An admin creates it with `jetbridge network adopt`.")
     else:
-        print("Network {name}: subnet {cidr}, gateway {gateway}, MTU {mtu}\n".format(**found["network"]))
+        routed = found["network"]
+        print(f"Network {routed['name']}: subnet {routed['cidr']}, gateway {routed['gateway']}, MTU {routed['mtu']}\n")
         _print_offers(found["offers"])
         print()
         _print_allowances(found["allowances"])
         print()
         _print_destinations(found["destinations"])
-        _print_refusals(found)
+        if refusals:
+            _print_refusals(refusals)
         _warn_of_outdated_hosts(found)
 
 
@@ -98,8 +115,8 @@ def offer(
     """
     from jetbridge.cli.shared.output import print_json
 
-    body = {**_range(addresses), "network": name, "subnet": subnet}
-    created = service.connect().post(f"{_PATH}/offers", body)["offer"]
+    wanted = _range(addresses)
+    created = service.connect().network.offer(wanted["first"], wanted["last"], network=name, subnet=subnet)
     if as_json:
         print_json(created)
     else:
@@ -117,12 +134,12 @@ def withdraw(service: Service, addresses: Range) -> None:
     """
 
     wanted, client = _range(addresses), service.connect()
-    found = next((each for each in client.get(_PATH)["offers"] if wanted in each["ranges"]), None)
+    found = next((each for each in client.network.show()["offers"] if wanted in each["ranges"]), None)
     if found is None:
         raise CliError(f"{addresses} is not an offer. Give a whole range from `jetbridge network show`", NOT_FOUND)
     if len(found["ranges"]) > 1:
         raise CliError(f"this offer has several ranges. Change it with `openstack subnet set {found['id']}`", USAGE)
-    client.send("DELETE", f"{_PATH}/offers/{found['id']}", {})
+    client.network.withdraw(found["id"])
     print(f"Withdrew {addresses}.")
 
 
@@ -161,17 +178,23 @@ def allow(
     """
     from jetbridge.cli.shared.output import print_json
 
-    noun, wanted = _parse(service, host)
-    body = {**wanted, "project": project, "description": description}
-    if privileged_ports:
-        body["privileged_ports"] = True
-    created = api.connect().post(f"{_PATH}/{noun}s", body)[noun]
-    if as_json:
-        print_json(created)
-    elif noun == "allowance":
-        _print_allowances([created])
+    wanted, client = _parse(service, host), api.connect()
+    if isinstance(wanted, _Ports):
+        allowance = client.network.allow_service(
+            *wanted, host=host, project=project, description=description, privileged_ports=privileged_ports
+        )
+        if as_json:
+            print_json(allowance)
+        else:
+            _print_allowances([allowance])
     else:
-        _print_destinations([created])
+        destination = client.network.allow_destination(
+            wanted, project=project, description=description, privileged_ports=privileged_ports
+        )
+        if as_json:
+            print_json(destination)
+        else:
+            _print_destinations([destination])
 
 
 @network.command()
@@ -199,29 +222,56 @@ def deny(
 
       jetbridge network deny tcp/2049
     """
-
-    noun, wanted = _parse(service, host)
-    if privileged_ports:
-        wanted["privileged_ports"] = True
-    client = api.connect()
-    entries = [each for each in client.get(_PATH)[f"{noun}s"] if wanted.items() <= each.items()]
-    if project is not None:
-        found = [each for each in entries if project in (each["project"], each["project_id"])]
+    wanted, client = _parse(service, host), api.connect()
+    if isinstance(wanted, _Ports):
+        _deny_service(client, service, wanted, host, project, only_privileged=privileged_ports)
     else:
-        found = [each for each in entries if noun == "allowance" or each["project_id"] is None]
+        _deny_destination(client, service, wanted, project, only_privileged=privileged_ports)
+
+
+def _deny_service(
+    client: Client, text: str, ports: _Ports, host: str | None, project: str | None, *, only_privileged: bool
+) -> None:
+    """Without ``project``, remove the entries of every project."""
+    entries = [
+        each
+        for each in client.network.show()["allowances"]
+        if (each["protocol"], each["port_min"], each["port_max"]) == ports
+        and host in (None, each["host"])
+        and (each["privileged_ports"] or not only_privileged)
+    ]
+    found = [each for each in entries if project in (None, each["project"], each["project_id"])]
     if not found:
-        raise CliError(_why_not_denied(service, project, entries), NOT_FOUND)
+        raise CliError(_why_not_denied(text, project, entries), NOT_FOUND)
     for each in found:
-        client.send("DELETE", f"{_PATH}/{noun}s/{each['id']}", {})
-        ports = " with privileged ports" if each.get("privileged_ports") else ""
-        print(f"Removed {service}{ports} for {each['project'] or 'all projects'} on {each.get('host') or 'all hosts'}.")
-    if noun == "destination":
-        after = client.get(_PATH)
-        _warn_of_remaining(found[0], after["destinations"])
-        _warn_of_outdated_hosts(after)
+        client.network.deny_service(each["id"])
+        _print_removed(text, each, each["host"])
 
 
-def _why_not_denied(target: str, project: str | None, entries: Sequence[Mapping[str, Any]]) -> str:
+def _deny_destination(client: Client, text: str, target: str, project: str | None, *, only_privileged: bool) -> None:
+    """Without ``project``, remove only the entries that name no project."""
+    entries = [
+        each
+        for each in client.network.show()["destinations"]
+        if each["target"] == target and (each["privileged_ports"] or not only_privileged)
+    ]
+    found = [each for each in entries if project in (each["project"], each["project_id"])]
+    if not found:
+        raise CliError(_why_not_denied(text, project, entries), NOT_FOUND)
+    for each in found:
+        client.network.deny_destination(each["id"])
+        _print_removed(text, each, None)
+    after = client.network.show()
+    _warn_of_remaining(found[0], after["destinations"])
+    _warn_of_outdated_hosts(after)
+
+
+def _print_removed(text: str, entry: NetworkPermission, host: str | None) -> None:
+    ports = " with privileged ports" if entry["privileged_ports"] else ""
+    print(f"Removed {text}{ports} for {entry['project'] or 'all projects'} on {host or 'all hosts'}.")
+
+
+def _why_not_denied(target: str, project: str | None, entries: Sequence[NetworkPermission]) -> str:
     """``entries`` allow the target, but not for ``project``."""
     if not entries:
         return (
@@ -229,14 +279,15 @@ def _why_not_denied(target: str, project: str | None, entries: Sequence[Mapping[
             " entry, allow what guests still need, and then deny the entry"
         )
     if all(each["project_id"] for each in entries):
-        return f"{target} is allowed only for {some({each['project'] for each in entries})}. Name one with --project"
+        projects = {each["project"] for each in entries if each["project"]}
+        return f"{target} is allowed only for {some(projects)}. Name one with --project"
     return (
         f"{target} is allowed for all projects. To close it for {project}, deny it without --project, and allow it"
         " with --project for each project that needs it"
     )
 
 
-def _warn_of_remaining(removed: Mapping[str, Any], destinations: Sequence[Mapping[str, Any]]) -> None:
+def _warn_of_remaining(removed: DestinationView, destinations: Sequence[DestinationView]) -> None:
     from jetbridge.cli.shared.output import cell, warn
 
     for each in destinations:
@@ -248,26 +299,26 @@ def _warn_of_remaining(removed: Mapping[str, Any], destinations: Sequence[Mappin
             warn(message)
 
 
-def _parse(text: str, host: str | None) -> tuple[str, dict[str, Any]]:
-    """Return the API's noun for the entry, and the fields that identify it."""
+def _parse(text: str, host: str | None) -> _Ports | str:
+    """Return a service of hosts, or the target of a destination."""
     if re.match(r"[A-Za-z]+/|[0-9]+$", text):
-        return "allowance", _service(text) | ({} if host is None else {"host": host})
+        return _service(text)
     if host is not None:
         raise CliError(f"--host is for a service, such as tcp/2049. The destination {text} applies on all hosts", USAGE)
     try:
-        return "destination", {"target": parse_target(text)}
+        return parse_target(text)
     except Invalid as error:
         raise CliError(error.message, USAGE) from None
 
 
-def _warn_of_outdated_hosts(found: Mapping[str, Any]) -> None:
+def _warn_of_outdated_hosts(found: NetworkView) -> None:
     from jetbridge.cli.shared.output import warn
 
     if hosts := found["outdated_hosts"]:
         warn(outdated_agents(hosts))
 
 
-def _range(text: str) -> dict[str, str]:
+def _range(text: str) -> AddressRange:
     """Parse one address or a range. Its end may leave out the leading numbers, as in 10.0.0.200-219."""
     first, is_range, last = (part.strip() for part in text.partition("-"))
     start, end = first.split("."), (last if is_range else first).split(".")
@@ -279,21 +330,21 @@ def _range(text: str) -> dict[str, str]:
         raise CliError(f"{text!r} is not an IPv4 address or a range. Write {examples}", USAGE) from None
 
 
-def _service(text: str) -> dict[str, Any]:
+def _service(text: str) -> _Ports:
     match = re.fullmatch(r"(tcp|udp)/([0-9]{1,5})(?:-([0-9]{1,5}))?", text.lower())
     if match is None:
         raise CliError(f"{text!r} is not a service. Write tcp/PORT, udp/PORT or tcp/FIRST-LAST", USAGE)
     first, last = int(match[2]), int(match[3] or match[2])
     if not 1 <= first <= last <= 65535:
         raise CliError(f"{text!r} is not a service. Write ports from 1 to 65535, the lower one first", USAGE)
-    return {"protocol": match[1], "port_min": first, "port_max": last}
+    return _Ports(match[1], first, last)
 
 
 def _span(first: object, last: object) -> str:
     return str(first) if first == last else f"{first}-{last}"
 
 
-def _print_offers(offers: Sequence[Mapping[str, Any]]) -> None:
+def _print_offers(offers: Sequence[FloatingOffer]) -> None:
     from jetbridge.cli.shared.output import print_table
 
     rows = [
@@ -303,7 +354,7 @@ def _print_offers(offers: Sequence[Mapping[str, Any]]) -> None:
     print_table(("FLOATING IPS", "NETWORK", "SUBNET", "FREE"), rows, empty="no floating IPs are offered")
 
 
-def _print_allowances(allowances: Sequence[Mapping[str, Any]]) -> None:
+def _print_allowances(allowances: Sequence[HostAllowanceView]) -> None:
     from jetbridge.cli.shared.output import print_table
 
     rows = [
@@ -320,7 +371,7 @@ def _print_allowances(allowances: Sequence[Mapping[str, Any]]) -> None:
     print_table(("HOST SERVICE", "HOST", "PROJECT", "SOURCE PORTS", "DESCRIPTION"), rows, empty=empty)
 
 
-def _print_destinations(destinations: Sequence[Mapping[str, Any]]) -> None:
+def _print_destinations(destinations: Sequence[DestinationView]) -> None:
     from jetbridge.cli.shared.output import print_table
 
     rows = [
@@ -330,28 +381,27 @@ def _print_destinations(destinations: Sequence[Mapping[str, Any]]) -> None:
     print_table(("DESTINATION", "PROJECT", "SOURCE PORTS", "DESCRIPTION"), rows, empty="guests have no outbound access")
 
 
-def _refusals(client: Client) -> Mapping[str, Any]:
+def _refusals(client: Client) -> RefusedDestinationList | None:
     """A failure is only a warning, because the rest of the network can be shown."""
     from jetbridge.cli.shared.output import warn
 
     try:
-        found: Mapping[str, Any] = client.get(f"{_PATH}/refused")
+        return client.network.refused()
     except CliError as error:
         warn(f"could not list the refused destinations: {error.message}")
-        return {}
-    return found
+        return None
 
 
-def _print_refusals(found: Mapping[str, Any]) -> None:
+def _print_refusals(found: RefusedDestinationList) -> None:
     from jetbridge.cli.shared.output import cell, note
 
-    if found.get("refused"):
+    if found["refused"]:
         print("\nGuests were refused these addresses. Allow one only if that project should reach it:")
-    for each in found.get("refused", ()):  # not a table, which would break a long command
+    for each in found["refused"]:  # not a table, which would break a long command
         print(cell(f"  {each['command']}  # {ago(each['seconds_ago'])}, on {each['host']}"))
-    for host, reason in found.get("unread_hosts", {}).items():
+    for host, reason in found["unread_hosts"].items():
         note(f"the refused destinations of host {cell(host)} are not listed: {cell(reason)}")
 
 
-def _source_ports(entry: Mapping[str, Any]) -> str:
-    return "all" if entry.get("privileged_ports") else "above 1023"
+def _source_ports(entry: NetworkPermission) -> str:
+    return "all" if entry["privileged_ports"] else "above 1023"

@@ -47,7 +47,7 @@ def adopt(
     from jetbridge.cli.shared.output import cell, print_json, warn
     from jetbridge.reasons import counted
 
-    result = service.connect().post("/jetbridge/v1/network/adopt", {"subnet": subnet})
+    result = service.connect().network.adopt(subnet)
     if as_json:
         print_json(result)
         return

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
 
 import typer
 
@@ -16,7 +16,10 @@ from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.model.way_out import outdated_agents
 from jetbridge.reasons import counted, some
 
-Report = Mapping[str, Any]
+if TYPE_CHECKING:
+    from jetbridge.views.backups import BackupSubject
+    from jetbridge.views.status import StatusView
+
 Lines = Iterator[tuple[str, str | None]]
 """Lines of output, each with its style."""
 
@@ -53,7 +56,7 @@ def status(service: Service, as_json: Json = False) -> None:
 
     client = service.connect()
     try:
-        report = client.get("/jetbridge/v1/status")
+        report = client.status.show()
     except CliError as error:
         if error.sentence and error.sentence["code"] == "refused.policy":
             error.headline = "Only admins see the service's health. `jetbridge list` shows the state of your servers."
@@ -61,6 +64,7 @@ def status(service: Service, as_json: Json = False) -> None:
     if as_json:
         print_json({"url": client.base, **report})
         return
+    # After an upgrade, a service of any earlier release may still run. So the sections use get() for newer fields.
     out = console()
     out.print(f"{client.base}: jetbridge {report['version']}", style="bold", markup=False)
     for section in (
@@ -81,7 +85,7 @@ def status(service: Service, as_json: Json = False) -> None:
             out.print(text, style=style, markup=False)
 
 
-def _services(report: Report) -> Lines:
+def _services(report: StatusView) -> Lines:
     yield f"database {report['database']}", None
     for service in report["services"]:
         down = service["state"] == "down"
@@ -91,7 +95,7 @@ def _services(report: Report) -> Lines:
         yield f"{service['binary']} on {service['host']}: {service['state']}{suffix}", "red" if down else None
 
 
-def _versions(report: Report) -> Lines:
+def _versions(report: StatusView) -> Lines:
     for name, count in report.get("versions", {}).items():
         mismatched = [
             f"{each['binary']} on {each['host']}" for each in report["other_versions"] if each["version"] == name
@@ -106,7 +110,7 @@ def _versions(report: Report) -> Lines:
         yield f"version  {__version__}: this command. After an upgrade, restart the services", None
 
 
-def _hosts(report: Report) -> Lines:
+def _hosts(report: StatusView) -> Lines:
     hosts = report["hosts"]
     unreported = f", {hosts['not_reported']} not reported to Placement yet" if hosts["not_reported"] else ""
     yield f"hosts    {hosts['up']} up, {hosts['down']} down{unreported}", "red" if hosts["down"] else None
@@ -118,7 +122,7 @@ def _hosts(report: Report) -> Lines:
         yield f"hosts    {each['host']} is chosen last until {each['until']}: {cause}", "yellow"
 
 
-def _links(report: Report) -> Lines:
+def _links(report: StatusView) -> Lines:
     if not ((links := report.get("links")) and links["joined"]):
         return
     yield f"hosts    {links['joined']} joined, {links['on_database']} on the database or in this process", None
@@ -135,14 +139,14 @@ def _links(report: Report) -> Lines:
         yield f"{host} is revoked. `jetbridge hosts token {host}` lets it join again", "red"
 
 
-def _placement(report: Report) -> Lines:
+def _placement(report: StatusView) -> Lines:
     placement = report["placement"]
     reporting = f"{counted(placement['reported'], 'host')} reported, {placement['waiting']} waiting to be reported"
     state = placement["error"] or (f"{placement['url']} answers" if placement["url"] else "not used by this service")
     yield f"placement {state}; {reporting}", "red" if placement["answers"] is False else None
 
 
-def _devices(report: Report) -> Lines:
+def _devices(report: StatusView) -> Lines:
     on_down_hosts = report["devices_of_down_hosts"]
     more = f"; {on_down_hosts} more on hosts that are down" if on_down_hosts else ""
     yield f"devices  {cell(report['devices'])}{more}", None
@@ -154,14 +158,14 @@ def _devices(report: Report) -> Lines:
         yield f"devices  suspect after a failed start: {some(suspects)}. See `jetbridge devices health`", "yellow"
 
 
-def _servers(report: Report) -> Lines:
+def _servers(report: StatusView) -> Lines:
     yield f"servers  {cell(report['servers'])}", None
     for drain in report.get("drains", ()):
         moved = sum(server["moved"] for server in drain["servers"])
         yield f"drain    {drain['host']}: {moved} of {counted(len(drain['servers']), 'server')} moved", None
 
 
-def _space(report: Report) -> Lines:
+def _space(report: StatusView) -> Lines:
     space = report.get("space", {})
     for each in space.get("file_systems", ()):
         name = f"{each['use']} on {each['host']}" if each["host"] else each["use"]
@@ -172,7 +176,7 @@ def _space(report: Report) -> Lines:
         yield f"{host}: its disk is full and has paused {counted(count, 'server')}. Free space to resume them", "red"
 
 
-def _backups(report: Report) -> Lines:
+def _backups(report: StatusView) -> Lines:
     if not (backups := report.get("backups")):
         return
     if not backups["enabled"]:
@@ -182,7 +186,7 @@ def _backups(report: Report) -> Lines:
     recent = f"in the last {backups['recent_hours']} hours"
     yield f"backups  {backups['saved']} of {backups['covered']} saved {recent}{opted_out}", None
 
-    def label(each: Report) -> str:
+    def label(each: BackupSubject) -> str:
         return (
             "the control plane"
             if each["kind"] == "control-plane"
@@ -193,20 +197,22 @@ def _backups(report: Report) -> Lines:
         others = backups["overdue"]["count"] - len(overdue)
         names = ", ".join(map(label, overdue)) + (f" and {others} more" if others else "")
         yield f"backups  none {recent}: {names}. See `journalctl -u jetbridge-backup`", "red"
+    night_error: str | None = backups.get("night_error")
     for each in backups["failed"]["first"]:
-        if each["error"] != backups.get("night_error"):
+        if each["error"] != night_error:
             yield f"backups  the last one of {label(each)} failed: {cell(each['error'])}", "yellow"
-    if error := backups.get("night_error"):
-        yield f"backups  {cell(error)}", "yellow"
-    repository = backups.get("repository", {})
-    if damage := repository.get("damage"):
-        yield f"backups  {cell(damage)}", "red"
-    for step in ("check", "retention"):
-        if error := repository.get(f"{step}_error"):
+    if night_error:
+        yield f"backups  {cell(night_error)}", "yellow"
+    if not (repository := backups.get("repository")):
+        return
+    if repository["damage"]:
+        yield f"backups  {cell(repository['damage'])}", "red"
+    for step, error in (("check", repository["check_error"]), ("retention", repository["retention_error"])):
+        if error:
             yield f"backups  the last {step} failed: {cell(error)}", "yellow"
 
 
-def _channels(report: Report) -> Lines:
+def _channels(report: StatusView) -> Lines:
     for each in report.get("channels", ()):
         waiting = f", {each['waiting']} waiting" if each["waiting"] else ""
         found = "; ".join(problems(each))
@@ -214,16 +220,17 @@ def _channels(report: Report) -> Lines:
         yield f"notices  {each['name']}{waiting}: {found or 'ok'}", style
 
 
-def _settings(report: Report) -> Lines:
+def _settings(report: StatusView) -> Lines:
     yield f"aliases  {cell(report['aliases'])}", None
-    filters = report.get("filters") or {}
-    for name in filters.get("missing", ()):
+    if not (filters := report.get("filters")):
+        return
+    for name in filters["missing"]:
         yield f"filter {name} is enabled, but Jetbridge does not have it", "yellow"
-    for key, reader in filters.get("ignored_properties", {}).items():
+    for key, reader in filters["ignored_properties"].items():
         yield f"aggregate property {key} has no effect: enable {reader}", "yellow"
 
 
-def _problems(report: Report) -> Lines:
+def _problems(report: StatusView) -> Lines:
     if (certificate := report.get("certificate")) and certificate["warning"]:
         yield certificate["warning"], "red"
     for host, problem in report.get("helper_problems", {}).items():

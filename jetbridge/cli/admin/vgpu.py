@@ -29,7 +29,7 @@ def types(service: Service, host: Host = None, as_json: Json = False) -> None:
     """
     from jetbridge.cli.shared.output import print_json, print_table
 
-    found = service.connect().get("/jetbridge/v1/vgpus/types", host=host)["types"]
+    found = service.connect().vgpus.types(host)
     if as_json:
         print_json(found)
         return
@@ -66,7 +66,7 @@ def list_vgpus(service: Service, host: Host = None, as_json: Json = False) -> No
     """
     from jetbridge.cli.shared.output import print_json, print_table
 
-    found = service.connect().get("/jetbridge/v1/vgpus", host=host)["vgpus"]
+    found = service.connect().vgpus.list(host)
     if as_json:
         print_json(found)
         return

@@ -26,6 +26,7 @@ from jetbridge.model.network_problems import ProbeStep
 if TYPE_CHECKING:
     from jetbridge.diagnose.machine import Machine
     from jetbridge.diagnose.probe import Probe
+    from jetbridge.views.diagnosis import DoctorReport
 
 DEFAULT_FILES = (Path("/etc/jetbridge/jetbridge.conf"), Path("/etc/nova/nova.conf"))
 
@@ -92,15 +93,13 @@ def doctor(
         elif NETWORK_FOLDER.is_dir():
             machine.findings += own_refusal_findings(machine.name)
         guests = GuestFolders(PosixPath(folder, "instances"), machine.name)
-        result = examine(machine, probe, guests if service.state_dir or folder.is_dir() else None)
+        result: DoctorReport = examine(machine, probe, guests if service.state_dir or folder.is_dir() else None)
         result["checks"] = {**result["checks"], **link_check}
         steps = _probe_network_here() if probe_network else []
     else:
-        from jetbridge.client.session import segment
-
-        client, path = service.connect(), f"/jetbridge/v1/hosts/{segment(host)}"
-        result = client.get(f"{path}/doctor")
-        steps = [ProbeStep(**each) for each in client.post(f"{path}/network-probe")["steps"]] if probe_network else []
+        client = service.connect()
+        result = client.hosts.doctor(host)
+        steps = [ProbeStep(**each) for each in client.hosts.probe_network(host)] if probe_network else []
     if steps:
         from jetbridge.diagnose.networks import probe_findings
 
@@ -114,9 +113,13 @@ def doctor(
         return
     for name, outcome in result["checks"].items():
         print(f"{name + ':':15} {cell(outcome)}")
-    keys = ("address", "ids", "driver", "iommu_group", "deliverable")
-    rows = [[device[key] for key in keys] for device in result["devices"]]
-    print_table([key.upper() for key in keys], rows, empty="no device is selected for passthrough")
+    rows = [
+        (each["address"], each["ids"], each["driver"], each["iommu_group"], each["deliverable"])
+        for each in result["devices"]
+    ]
+    print_table(
+        ("ADDRESS", "IDS", "DRIVER", "IOMMU_GROUP", "DELIVERABLE"), rows, empty="no device is selected for passthrough"
+    )
     report(findings, as_json=False)
 
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable
 from pathlib import Path
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -17,6 +17,9 @@ from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import note, warn
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.locations import SYSTEM
+
+if TYPE_CHECKING:
+    from jetbridge.views.scan import ScannedFunctionView
 
 
 @with_service
@@ -64,12 +67,7 @@ def scan(
     if record and nvlink:
         raise CliError("use either --record or --nvlink", USAGE)
     if record is not None:
-        from jetbridge.client.session import segment
-
-        if host is None:
-            texts = record_this_machine(config_file)
-        else:
-            texts = service.connect().get(f"/jetbridge/v1/hosts/{segment(host)}/record")["files"]
+        texts = record_this_machine(config_file) if host is None else service.connect().hosts.record(host)
         save_record(record, texts, as_json=as_json)
         return
     if nvlink:
@@ -79,10 +77,7 @@ def scan(
             )
         _print_nvlink(as_json=as_json)
         return
-    if host is None:
-        functions: Sequence[Mapping[str, Any]] = this_machine()
-    else:
-        functions = service.connect().get("/jetbridge/v1/scan", host=host)["functions"]
+    functions = this_machine() if host is None else service.connect().hosts.scan(host)
     if as_json:
         print_json(functions)
         return
@@ -104,7 +99,7 @@ def scan(
     _print_notes(functions)
 
 
-def this_machine() -> list[dict[str, Any]]:
+def this_machine() -> list[ScannedFunctionView]:
     """Scan this machine's sysfs. Raises ``CliError`` if it has no PCI devices."""
     from jetbridge.virt.libvirt.files import LocalHostFiles
     from jetbridge.virt.scan import scan as scan_documents
@@ -142,7 +137,7 @@ def _print_nvlink(*, as_json: bool) -> None:
     typer.echo("\n".join(["[pci]", *lines]))
 
 
-def _print_notes(functions: Iterable[Mapping[str, Any]]) -> None:
+def _print_notes(functions: Iterable[ScannedFunctionView]) -> None:
     from jetbridge.cli.shared.output import console
 
     out = console()
@@ -155,21 +150,20 @@ def _print_notes(functions: Iterable[Mapping[str, Any]]) -> None:
         out.print(line, style="dim" if line.startswith("#") else None, soft_wrap=True)
 
 
-def suggested_config_lines(functions: Iterable[Mapping[str, Any]]) -> list[str]:
+def suggested_config_lines(functions: Iterable[ScannedFunctionView]) -> list[str]:
     """Return the configuration lines of all suggested devices, and the flavor property of each kind."""
     from jetbridge.virt.scan import VGPU_LINES
 
-    suggested = [function for function in functions if function["suggestion"]]
+    suggested = [(function, function["suggestion"]) for function in functions if function["suggestion"]]
     if not suggested:
         return []
-    function_by_alias: dict[str, Mapping[str, Any]] = {}
+    flavor_by_alias: dict[str, str] = {}
     lines = [
         "",
         "# Add to the configuration of the host and the API. Omit devices that guests must not get:",
         "[pci]",
     ]
-    for function in suggested:
-        suggestion = function["suggestion"]
+    for function, suggestion in suggested:
         if suggestion["caution"]:
             lines += [f"# {function['address']} {function['name']}, {suggestion['caution']}:"]
             specs = (suggestion["device_spec"], *suggestion.get("companion_specs", ()))
@@ -177,15 +171,12 @@ def suggested_config_lines(functions: Iterable[Mapping[str, Any]]) -> list[str]:
         else:
             lines += [f"# {function['address']} {function['name']}", suggestion["device_spec"]]
             lines += suggestion.get("companion_specs", ())
-            function_by_alias.setdefault(suggestion["alias"], function)
-    lines += list(function_by_alias)
-    if any(function.get("for_vgpus") for function in suggested):
+            flavor_by_alias.setdefault(suggestion["alias"], suggestion["flavor"])
+    lines += list(flavor_by_alias)
+    if any(function.get("for_vgpus") for function, _ in suggested):
         lines += VGPU_LINES
-    if not function_by_alias:
+    if not flavor_by_alias:
         return lines
     lines += ["", "# Into a flavor, one of:"]
-    lines += [
-        f"openstack flavor set FLAVOR --property {function['suggestion']['flavor']}"
-        for function in function_by_alias.values()
-    ]
+    lines += [f"openstack flavor set FLAVOR --property {flavor}" for flavor in flavor_by_alias.values()]
     return lines

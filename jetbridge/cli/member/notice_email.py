@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Mapping
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -12,7 +11,8 @@ from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
 
-PATH = "/jetbridge/v1/email"
+if TYPE_CHECKING:
+    from jetbridge.views.notices import EmailView
 
 
 @with_service
@@ -46,23 +46,26 @@ def email(
         raise CliError(f"{address} is no address. If it is the code, write --code {address}", USAGE)
     client = service.connect()
     if address is not None:
-        answer = client.send("PUT", PATH, {}, {"address": address})
+        mail = client.email.send_code(address)
         if sys.stdin.isatty() and not as_json:
-            question = f"Code from the mail to {answer['email']['unconfirmed']} (Enter to give it later)"
-            code = typer.prompt(question, default="", show_default=False, err=True) or None
+            question = f"Code from the mail to {mail['unconfirmed']} (Enter to give it later)"
+            if typed := typer.prompt(question, default="", show_default=False, err=True):
+                mail = client.email.confirm(typed)
+    elif code is not None:
+        mail = client.email.confirm(code)
     elif enabled is not None:
-        answer = client.send("PATCH", PATH, {}, {"enabled": enabled})
-    elif code is None:
-        answer = client.send("DELETE" if remove else "GET", PATH, {})
-    if code is not None:
-        answer = client.post(f"{PATH}/confirm", {"code": code})
-    if as_json:
-        print_json(answer)
+        mail = client.email.switch(enabled=enabled)
+    elif remove:
+        mail = client.email.remove()
     else:
-        _print(answer["email"])
+        mail = client.email.show()
+    if as_json:
+        print_json({"email": mail})
+    else:
+        _print(mail)
 
 
-def _print(mail: Mapping[str, Any]) -> None:
+def _print(mail: EmailView) -> None:
     if not mail["available"]:
         print("This service sends no mail. An admin sets it up with `jetbridge notices channel add-mail`.")
     elif mail["enabled"]:

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from datetime import datetime
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from jetbridge.cli.admin.channels import channel
-from jetbridge.cli.member.notice_email import email
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json, runs_subcommand
 from jetbridge.cli.shared.output import cell, note, print_json
@@ -18,16 +16,11 @@ from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.notices import NoticeView
 
-PATH = "/jetbridge/v1/notices"
 SHOWN_AFTER_LIST = 5
 
-app = typer.Typer(rich_markup_mode="rich")
-app.command()(email)
-app.add_typer(channel, name="channel")
 
-
-@app.callback(invoke_without_command=True)
 @with_service
 def list_notices(
     service: Service,
@@ -59,7 +52,7 @@ def list_notices(
     if dismiss and project:
         raise CliError("only your own notices can be dismissed: leave out --project", USAGE)
     client = service.connect()
-    found = client.get(PATH, current=str(not everything), project=str(project))["notices"]
+    found = client.notices.list(current=not everything, project=project)
     if as_json:
         print_json(found)
     elif not found:
@@ -69,7 +62,7 @@ def list_notices(
             time = datetime.fromisoformat(each["created_at"]).astimezone()
             typer.echo(f"{time:%Y-%m-%d %H:%M}  {cell(each['title'])}\n    {_said(each)}")
     if dismiss and (ids := [each["id"] for each in found if each["current"]]):
-        client.post(f"{PATH}/dismiss", {"ids": ids})
+        client.notices.dismiss(ids)
 
 
 def print_current(client: Client, explained: Collection[tuple[str, str]] = ()) -> None:
@@ -78,7 +71,7 @@ def print_current(client: Client, explained: Collection[tuple[str, str]] = ()) -
     ``explained`` has the server's id and the code of each sentence that the command has printed itself.
     """
     try:
-        found = client.get(PATH, current="true")["notices"]
+        found = client.notices.list(current=True)
     except CliError:
         return
     found = [each for each in found if (each["server_id"], each["sentence"]["code"]) not in explained]
@@ -89,6 +82,6 @@ def print_current(client: Client, explained: Collection[tuple[str, str]] = ()) -
         typer.echo(f"notice: `jetbridge notices` shows {len(more)} more", err=True)
 
 
-def _said(notice: Mapping[str, Any]) -> str:
+def _said(notice: NoticeView) -> str:
     """Leave out the advice of a notice that is no longer current."""
     return said(notice["sentence"], advice=notice["current"])

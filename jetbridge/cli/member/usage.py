@@ -5,15 +5,18 @@ from __future__ import annotations
 import csv
 import re
 import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from datetime import datetime, timedelta
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
+
+if TYPE_CHECKING:
+    from jetbridge.views.usage import UsageReport, UsageRow
 
 _HOURS = ("device_hours", "busy_hours", "measured_hours")
 _NOT_TEXT = re.compile(r"\s*(?:[=+\-@'\uff1d\uff0b\uff0d\uff20].*|[\d.][\d\s.,:/%e+-]*|true|false)", re.IGNORECASE)
@@ -54,7 +57,7 @@ def usage(
             raise CliError("give either --month, or --start and --end", USAGE)
         start, end = _month(month)
     client = service.connect()
-    report = client.get("/jetbridge/v1/usage", start=start, end=end, by=by, project=project)
+    report = client.usage.report(start=start, end=end, by=by, project=project)
     if as_json:
         print_json(report)
     elif as_csv:
@@ -71,7 +74,7 @@ def usage(
             note(f"{report['total_hours']:.2f} device-hours {period}")
 
 
-def write_csv(report: Mapping[str, Any]) -> None:
+def write_csv(report: UsageReport) -> None:
     writer = csv.writer(sys.stdout, quoting=csv.QUOTE_NONNUMERIC)
     writer.writerow([*report["by"], *_HOURS])
     for row in report["rows"]:
@@ -79,8 +82,9 @@ def write_csv(report: Mapping[str, Any]) -> None:
         writer.writerow([*cells, *_hours(row, lambda hours: round(hours, 4))])
 
 
-def _hours(row: Mapping[str, Any], form: Callable[[float], object]) -> list[object]:
-    return [None if row.get(name) is None else form(row[name]) for name in _HOURS]
+def _hours(row: UsageRow, form: Callable[[float], object]) -> list[object]:
+    hours = row["device_hours"], row.get("busy_hours"), row.get("measured_hours")
+    return [None if each is None else form(each) for each in hours]
 
 
 def _as_text(value: str) -> str:

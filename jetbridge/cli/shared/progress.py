@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
-from jetbridge.client.resources import COMPUTE
 from jetbridge.client.waiting import failure
 
 if TYPE_CHECKING:
@@ -19,11 +18,10 @@ POLL_SECONDS = 0.5
 
 def wait_for_action(client: Client, server_id: str, name: str, show: Callable[[int], None]) -> None:
     """Wait until the server's task has ended. Raises ``CliError`` if its latest action of this name failed."""
-    path = f"{COMPUTE}/servers/{server_id}"
-    while (server := client.get(path)["server"])["OS-EXT-STS:task_state"] is not None:
+    while (server := client.servers.details(server_id))["OS-EXT-STS:task_state"] is not None:
         show(server.get("progress", 0))
         time.sleep(POLL_SECONDS)
-    history = client.get(f"{path}/os-instance-actions")["instanceActions"]
+    history = client.servers.history(server_id)
     if error := failure(next(each for each in history if each["action"] == name)):
         raise error
 
