@@ -58,6 +58,17 @@ class RequestedDisks:
     has_new_efi_loader: bool
 
 
+@dataclass(frozen=True)
+class _Boot:
+    """What a server boots, with all its volumes and CDs. With ``installs``, the CDs have an installer."""
+
+    image: Image
+    volumes: Sequence[RequestedVolume]
+    cds: Sequence[Image]
+    installs: bool = False
+    has_new_efi_loader: bool = False
+
+
 def resolve(call: Call, new: NewServer, flavor: Flavor, unstored: Image | None = None) -> RequestedDisks:
     """Check the request's image and mappings. Return them with the server's copy of the flavor. Raises ``Invalid``.
 
@@ -71,37 +82,74 @@ def resolve(call: Call, new: NewServer, flavor: Flavor, unstored: Image | None =
     if volumes:
         call.require("os_compute_api:servers:create:attach_volume")
     cds = [cd_image(call, str(each.uuid), "uuid in block_device_mapping_v2") for each in layout.cds]
+
     if unstored is not None:
-        image, installs, has_loader = checked_image(call, unstored, flavor), False, False
+        boot = _Boot(checked_image(call, unstored, flavor), volumes, cds)
     elif layout.image_id is not None:
-        image = boot_image(call, layout.image_id, flavor)
-        installs = image.disk_format == "iso"
-        cds = [image, *cds] if installs else cds
-        has_loader = has_new_efi_loader(call.services, image)
+        boot = _boot_from_image(call, boot_image(call, layout.image_id, flavor), volumes, cds)
     else:
-        number, root = next((number, each) for number, each in enumerate(volumes) if each.mapping.boots)
-        if root.source and root.source.image_id and root.image_metadata.get("disk_format") == "iso":
-            cds.insert(0, cd_image(call, root.source.image_id, "uuid in block_device_mapping_v2"))
-            root = replace(root, mapping=root.mapping.model_copy(update={"source_type": "blank"}))
-        if installs := root.mapping.source_type == "blank":
-            root = volumes[number] = _install_target(root, cds[0].properties if cds else {})
-        has_loader = has_new_efi_loader(call.services, cds[0]) if installs and cds else root.has_new_efi_loader
-        installs |= any((each.boot_index or 0) > 0 for each in layout.cds)
-        image = volume_image(call, root.image_metadata or (cds[0].properties if installs and cds else {}), flavor)
+        boot = _boot_from_volume(call, layout, flavor, volumes, cds)
+
+    flavor = _with_disk_sizes(layout, flavor, boot.image)
+    drives = _cd_drives(layout, flavor, boot)
+    return RequestedDisks(flavor, boot.image, tuple(boot.volumes), drives, boot.has_new_efi_loader)
+
+
+def _boot_from_image(call: Call, image: Image, volumes: Sequence[RequestedVolume], cds: Sequence[Image]) -> _Boot:
+    installs = image.disk_format == "iso"
+    if installs:  # the ISO goes into the first drive, and the root disk starts blank
+        cds = [image, *cds]
+    return _Boot(image, volumes, cds, installs, has_new_efi_loader(call.services, image))
+
+
+def _boot_from_volume(
+    call: Call, layout: disk_layout.Layout, flavor: Flavor, volumes: Sequence[RequestedVolume], cds: Sequence[Image]
+) -> _Boot:
+    position, root = next((position, each) for position, each in enumerate(volumes) if each.mapping.boots)
+    if root.source and root.source.image_id and root.image_metadata.get("disk_format") == "iso":
+        # An ISO is not copied to the volume. It goes into the first drive, and the volume starts blank.
+        cds = [cd_image(call, root.source.image_id, "uuid in block_device_mapping_v2"), *cds]
+        root = replace(root, mapping=root.mapping.model_copy(update={"source_type": "blank"}))
+    installer_properties = cds[0].properties if cds else {}
+
+    is_blank = root.mapping.source_type == "blank"
+    has_loader = root.has_new_efi_loader
+    if is_blank:
+        root = _install_target(root, installer_properties)
+        volumes = [*volumes[:position], root, *volumes[position + 1 :]]
+        if cds:
+            has_loader = has_new_efi_loader(call.services, cds[0])
+
+    # A CD in the boot order installs to an existing volume too.
+    installs = is_blank or any((each.boot_index or 0) > 0 for each in layout.cds)
+    properties = root.image_metadata
+    if installs and not properties:
+        properties = installer_properties
+    return _Boot(volume_image(call, properties, flavor), volumes, cds, installs, has_loader)
+
+
+def _with_disk_sizes(layout: disk_layout.Layout, flavor: Flavor, image: Image) -> Flavor:
+    """Return the server's copy of the flavor, with the sizes that the image and the mappings ask for."""
     flavor = disk_layout.with_scratch_disks(layout, sized_for(flavor, image))
     if layout.root_gb is not None:
-        image_gb = max(image.min_disk, sized_for(replace(flavor, root_gb=0), image).image_gb)
-        flavor = disk_layout.with_root_size(layout.root_gb, flavor, image_gb)
-    flavor = replace(flavor, volume_backed=layout.image_id is None)
-    ids = limits.CD_DRIVES.check(tuple(dict.fromkeys(each.id for each in cds)))
-    for mapping in (each for each in layout.cds if each.disk_bus):
-        if mapping.disk_bus != (bus := cd_bus(guest_settings(flavor, image.properties), installer=installs)):
+        image_gb = sized_for(replace(flavor, root_gb=0), image).image_gb  # such a flavor takes the image's size
+        flavor = disk_layout.with_root_size(layout.root_gb, flavor, max(image.min_disk, image_gb))
+    return replace(flavor, volume_backed=layout.image_id is None)
+
+
+def _cd_drives(layout: disk_layout.Layout, flavor: Flavor, boot: _Boot) -> Cds:
+    """Return one drive for each distinct CD. All drives are on one bus, so a mapping cannot ask for another."""
+    ids = limits.CD_DRIVES.check(tuple(dict.fromkeys(each.id for each in boot.cds)))
+    for mapping in layout.cds:
+        if not mapping.disk_bus:
+            continue
+        bus = cd_bus(guest_settings(flavor, boot.image.properties), installer=boot.installs)
+        if mapping.disk_bus != bus:
             raise Invalid(
                 f"{_FIELD}: disk_bus={mapping.disk_bus!r}, but this server's CDs are on {bus}. Leave it out, or set"
                 " hw_cdrom_bus on the image that it boots."
             )
-    drives = for_installation(ids) if installs else Cds(ids)
-    return RequestedDisks(flavor, image, tuple(volumes), drives, has_loader)
+    return for_installation(ids) if boot.installs else Cds(ids)
 
 
 def _install_target(volume: RequestedVolume, properties: Mapping[str, str]) -> RequestedVolume:

@@ -249,44 +249,56 @@ class CreateServer(Body):
 def check_new_server(new: NewServer, version: Version) -> None:
     """Check the rules that field types cannot express. Raises ``Invalid``."""
     check_request("server", new.model_fields_set, version)
-    if new.networks is None and "networks" in new.model_fields_set:
-        raise Invalid("Invalid input for field/attribute networks. Value: None. Use auto, none or a list.")
-    if version.minor < NETWORKS_SINCE and isinstance(new.networks, str):
-        raise Invalid(
-            f"Invalid input for field/attribute networks. Value: {new.networks!r}. The words auto and none exist from"
-            f" 2.{NETWORKS_SINCE}, and {version} was asked: send a list."
-        )
-    if version.minor >= NETWORKS_SINCE and new.networks is None:
-        raise Invalid(
-            "Invalid input for field/attribute server. 'networks' is a required property from 2.37: use auto, none or"
-            " a list."
-        )
-    if isinstance(new.networks, tuple):
-        for network in new.networks:
-            check_request("network", network.model_fields_set, version)
-            _check_network(network)
+    _check_networks(new, version)
     min_count, max_count = counts(new)
     _check_mappings(new.block_device_mapping_v2 or (), max_count, version)
     if min_count > max_count:
         raise Invalid(f"min_count must be <= max_count: min_count is {min_count}, max_count {max_count}.")
-    if max_count > 1 and isinstance(new.networks, tuple) and any(network.port for network in new.networks):
-        raise Invalid(
-            f"Unable to launch {max_count} servers with a port ID: a port is one NIC. Give networks, or one server."
-        )
-    if max_count > 1 and isinstance(new.networks, tuple) and any(network.fixed_ip for network in new.networks):
-        raise Invalid(f"Unable to launch {max_count} servers with one fixed_ip. Omit it, or create one server.")
-    if new.hostname is not None:
-        if max_count > 1:
-            raise Invalid(f"Invalid hostname={new.hostname!r} for {max_count} servers: a hostname is for one server.")
-        if version.minor < 94 and not _one_label(new.hostname):
-            raise Invalid(
-                f"Invalid hostname={new.hostname!r}: a name with dots needs microversion 2.94; use one label."
-            )
-    if new.availability_zone is not None and ":" in new.availability_zone and (new.host or new.hypervisor_hostname):
+    if max_count > 1:
+        _check_shareable(new, max_count)
+    if new.hostname is not None and version.minor < 94 and not _one_label(new.hostname):
+        raise Invalid(f"Invalid hostname={new.hostname!r}: a name with dots needs microversion 2.94; use one label.")
+    zone_names_host = ":" in (new.availability_zone or "")  # as in ZONE:HOST
+    if zone_names_host and (new.host or new.hypervisor_hostname):
         raise Invalid(
             f"availability_zone={new.availability_zone!r} names a host, and so does host or hypervisor_hostname: use"
             " one of them."
         )
+
+
+def _check_shareable(new: NewServer, servers: int) -> None:
+    """Refuse what only one of several servers could have."""
+    networks = new.networks if isinstance(new.networks, tuple) else ()
+    if any(network.port for network in networks):
+        raise Invalid(
+            f"Unable to launch {servers} servers with a port ID: a port is one NIC. Give networks, or one server."
+        )
+    if any(network.fixed_ip for network in networks):
+        raise Invalid(f"Unable to launch {servers} servers with one fixed_ip. Omit it, or create one server.")
+    if new.hostname is not None:
+        raise Invalid(f"Invalid hostname={new.hostname!r} for {servers} servers: a hostname is for one server.")
+
+
+def _check_networks(new: NewServer, version: Version) -> None:
+    """Check ``networks``, which is absent, a word or a list."""
+    if new.networks is None:
+        if "networks" in new.model_fields_set:
+            raise Invalid("Invalid input for field/attribute networks. Value: None. Use auto, none or a list.")
+        if version.minor >= NETWORKS_SINCE:
+            raise Invalid(
+                "Invalid input for field/attribute server. 'networks' is a required property from 2.37: use auto, none"
+                " or a list."
+            )
+    elif isinstance(new.networks, str):
+        if version.minor < NETWORKS_SINCE:
+            raise Invalid(
+                f"Invalid input for field/attribute networks. Value: {new.networks!r}. The words auto and none exist"
+                f" from 2.{NETWORKS_SINCE}, and {version} was asked: send a list."
+            )
+    else:
+        for network in new.networks:
+            check_request("network", network.model_fields_set, version)
+            _check_network(network)
 
 
 def _check_network(network: NetworkItem) -> None:
