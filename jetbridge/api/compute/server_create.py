@@ -5,22 +5,21 @@ Device requests are built once, so the request spec, the instance and the device
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
 from jetbridge.accelerator.bindings import requested_profiles
-from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api.call import Call
 from jetbridge.api.compute import block_devices
 from jetbridge.api.compute.extra_specs import warn_of_ineffective
-from jetbridge.api.compute.flavor_resources import requested_groups
 from jetbridge.api.compute.flavors import visible_flavor
+from jetbridge.api.compute.request_assembly import HostNeeds, alias_requests, assemble, host_needs
 from jetbridge.api.compute.security_groups import with_groups
 from jetbridge.api.compute.server_firmware import prefers_uefi
 from jetbridge.api.compute.server_groups import checked_hints, join_group
 from jetbridge.api.compute.server_images import check_size as check_size
-from jetbridge.api.compute.server_profiles import port_groups, port_profiles, profile_groups
+from jetbridge.api.compute.server_profiles import port_profiles
 from jetbridge.api.compute.server_requests import (
     CreateServer,
     NetworkItem,
@@ -36,7 +35,6 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound, PortInUse
 from jetbridge.extra_specs.resolve import guest_settings
-from jetbridge.extra_specs.traits import required_traits
 from jetbridge.model.cds import NO_CDS, Cds
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.guest_names import default_hostname
@@ -45,7 +43,6 @@ from jetbridge.model.image import Image
 from jetbridge.model.load import reports_load
 from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.operation import Operation
-from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import check_reservation_hint
 from jetbridge.model.routed import NETWORK_ID
@@ -59,19 +56,8 @@ from jetbridge.network.embedded import mac_address
 from jetbridge.network.floating import require_routed
 from jetbridge.network.groups import ensure_default
 from jetbridge.network.nics import NicRequest, Requested, ResolvedNic, choose, nic_of, request_of
-from jetbridge.numa.request import guest_topology
-from jetbridge.numa.topology import GuestTopology
-from jetbridge.pci.flavor import flavor_policy, requests_from_flavor
-from jetbridge.pci.port import VnicType
-from jetbridge.pci.request import NumaPolicy, PciRequest
-from jetbridge.placement.groups import pci_groups
-from jetbridge.placement.host_traits import (
-    ACCELERATORS,
-    REMOTE_MANAGED_PORTS,
-    SOCKET_POLICY,
-    image_traits,
-    with_host_traits,
-)
+from jetbridge.pci.flavor import flavor_policy
+from jetbridge.pci.request import PciRequest
 from jetbridge.quota import disk_growth, objects
 from jetbridge.quota import networks as network_quota
 from jetbridge.quota import volumes as volume_quota
@@ -97,9 +83,8 @@ class Plan:
     nics: tuple[ResolvedNic, ...]
     destination: Destination
     keypair: dict[str, str] | None
-    topology: GuestTopology | None
+    host_needs: HostNeeds
     hints: dict[str, tuple[str, ...]]
-    groups: tuple[RequestGroup, ...]
     reservation_id: str
     now: datetime
     volumes: tuple[block_devices.RequestedVolume, ...] = ()
@@ -141,31 +126,14 @@ def plan(call: Call, body: CreateServer, grown: Flavor | None = None, unstored: 
         nics=nics,
         destination=destination,
         keypair=requested_keypair(call, new.key_name),
-        topology=with_network_affinity(
-            guest_topology(flavor.vcpus, flavor.memory_mb, flavor.extra_specs, image.properties), nics
-        ),
+        host_needs=host_needs(call, flavor, image.properties, nics),
         hints=hints,
-        groups=with_host_traits(
-            (*requested_groups(call.services, flavor), *profile_groups(call, flavor), *port_groups(call, nics)),
-            host_traits(flavor, image.properties, nics),
-        ),
         reservation_id=f"r-{call.services.new_id().replace('-', '')[:8]}",
         now=utcnow(),
         volumes=disks.volumes,
         cds=disks.cds,
         has_new_efi_loader=disks.has_new_efi_loader,
     )
-
-
-def host_traits(flavor: Flavor, image_properties: Mapping[str, str], nics: Sequence[ResolvedNic]) -> frozenset[str]:
-    """Return the traits that the host must have. The NUMA policy of an alias or port is checked with the devices."""
-    traits = required_traits(guest_settings(flavor, image_properties)) | image_traits(image_properties)
-    needed = {
-        SOCKET_POLICY: flavor_policy(flavor.extra_specs, image_properties) is NumaPolicy.SOCKET,
-        ACCELERATORS: PROFILE in flavor.extra_specs,
-        REMOTE_MANAGED_PORTS: any(nic.vnic_type is VnicType.REMOTE_MANAGED for nic in nics),
-    }
-    return traits.union(trait for trait, is_needed in needed.items() if is_needed)
 
 
 def create(
@@ -224,29 +192,23 @@ def admit(call: Call, conn: Connection, planned: Plan, sample: RequestSpec) -> i
 
 def draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, RequestSpec]:
     """Return the record and the request of one of ``count`` servers, without its volumes."""
-    requests = requests_from_flavor(
-        planned.flavor.extra_specs, planned.image.properties, call.services.aliases, call.services.new_id
-    )
-    alias_groups = pci_groups(requests) if call.services.settings.pci_in_placement else ()
+    requests = alias_requests(call, planned.flavor, planned.image.properties)
     nic_requests = _requests_of_nics(call, planned)
     requests += tuple(request for request in nic_requests if request is not None)
     server = _server(call, planned, index, count, nic_requests)
-    return server, RequestSpec(
+    base = RequestSpec(
         instance_uuid=server.uuid,
         project_id=server.project_id,
         flavor=planned.flavor,
         image_ref=planned.image.id or None,
         image_properties=planned.image.properties,
-        pci_requests=requests,
-        numa_topology=planned.topology,
         availability_zone=planned.destination.zone,
         force_host=planned.destination.host,
         hints=planned.hints,
-        networks=required_host_networks(call, planned.nics),
-        groups=(*planned.groups, *alias_groups),
         port_profiles=port_profiles(planned.nics),
         cds=planned.cds,
     )
+    return server, assemble(call, base, requests, planned.host_needs, planned.nics)
 
 
 def _store(call: Call, conn: Connection, planned: Plan, new: Server, spec: RequestSpec) -> Server:
@@ -255,7 +217,7 @@ def _store(call: Call, conn: Connection, planned: Plan, new: Server, spec: Reque
         devices = block_devices.new_devices(conn, planned.volumes, planned.flavor, settings, call.services.new_id)
         new = replace(new, volumes=devices)
     server = servers.create(
-        conn, new, pci_requests=spec.pci_requests, numa_topology=planned.topology, keypair=planned.keypair
+        conn, new, pci_requests=spec.pci_requests, numa_topology=spec.numa_topology, keypair=planned.keypair
     )
     request_specs.create(conn, spec, now=planned.now)
     return server
@@ -369,21 +331,6 @@ def require_unpromised(conn: Connection, port_id: str | None, network_id: str | 
         raise PortInUse(port=port_id, server=holders[0])
     if taken := addresses and network_id and needed.fixed_ips(conn, network_id).intersection(addresses):
         raise Invalid(f"Fixed IP {min(taken)} is already in use by a server that is not built yet. Choose another.")
-
-
-def with_network_affinity(topology: GuestTopology | None, nics: Sequence[ResolvedNic]) -> GuestTopology | None:
-    """Add the NICs' physical networks and tunnels to the topology, for NUMA affinity."""
-    if topology is None:
-        return None
-    physnets = frozenset(nic.network.physical_network for nic in nics if nic.network.physical_network is not None)
-    return replace(topology, physnets=physnets, tunnels=any(nic.network.is_tunnelled for nic in nics))
-
-
-def required_host_networks(call: Call, nics: Sequence[ResolvedNic]) -> tuple[str, ...]:
-    """Return the networks that must exist on the host. With Neutron there are none: it connects all hosts."""
-    if call.services.neutron is not None:
-        return ()
-    return tuple(nic.network.host_network for nic in nics if nic.vnic_type is VnicType.NORMAL)
 
 
 def nic_request_of(item: NetworkItem) -> NicRequest:

@@ -14,7 +14,8 @@ from jetbridge.api import fields
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_views
 from jetbridge.api.compute.action_arguments import parse_argument
-from jetbridge.api.compute.server_create import host_traits, requested_keypair
+from jetbridge.api.compute.request_assembly import host_traits
+from jetbridge.api.compute.server_create import requested_keypair
 from jetbridge.api.compute.server_firmware import has_new_efi_loader, prefers_uefi
 from jetbridge.api.compute.server_images import boot_image, check_small_size, sized_for
 from jetbridge.api.compute.server_logins import rebuild_changes

@@ -9,9 +9,7 @@ from fastapi import Response
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute.fit_check import require_fit
-from jetbridge.api.compute.flavor_resources import requested_groups
-from jetbridge.api.compute.server_create import host_traits, required_host_networks, with_network_affinity
-from jetbridge.api.compute.server_profiles import port_groups, profile_groups
+from jetbridge.api.compute.request_assembly import alias_requests, assemble, host_needs, stored_needs
 from jetbridge.api.compute.servers import SOURCE, admit
 from jetbridge.db import request_specs
 from jetbridge.db.connection import Connection
@@ -25,10 +23,6 @@ from jetbridge.model.server import Server
 from jetbridge.model.share import requested_shares
 from jetbridge.model.workflow import ACTIONS, UNCHANGED, Action, Update, storing
 from jetbridge.network.nics import ResolvedNic
-from jetbridge.numa.request import guest_topology
-from jetbridge.pci.flavor import requests_from_flavor
-from jetbridge.placement.groups import groups_of, pci_groups
-from jetbridge.placement.host_traits import with_host_traits
 from jetbridge.steps import admission, workflows
 
 
@@ -121,28 +115,13 @@ def next_spec(
         for nic in server.networks
         if nic.task != "detach"  # its port was deleted in Neutron
     ]
-    requests = spec.pci_requests
-    alias_group_ids = {group.requester_id for request in requests for group in groups_of(request, spec.groups)}
-    groups = tuple(replace(group, providers=()) for group in spec.groups if group.requester_id not in alias_group_ids)
-    topology = spec.numa_topology
-    if flavor is not None:
-        flavor_requests = requests_from_flavor(
-            flavor.extra_specs, properties, call.services.aliases, call.services.new_id
-        )
-        requests = (*flavor_requests, *(request for request in requests if request.from_port))
-        groups = with_host_traits(
-            (*requested_groups(call.services, flavor), *profile_groups(call, flavor), *port_groups(call, nics)),
-            host_traits(flavor, properties, nics),
-        )
-        topology = guest_topology(flavor.vcpus, flavor.memory_mb, flavor.extra_specs, properties)
-    spec = replace(
-        spec,
-        flavor=flavor or spec.flavor,
-        pci_requests=requests,
-        groups=(*groups, *(pci_groups(requests) if call.services.settings.pci_in_placement else ())),
-        numa_topology=with_network_affinity(topology, nics),
-        networks=required_host_networks(call, nics),
-        force_host=host,
-    )
+    if flavor is None:
+        requests, needs = spec.pci_requests, stored_needs(spec)
+    else:
+        of_ports = [request for request in spec.pci_requests if request.from_port]
+        requests = (*alias_requests(call, flavor, properties), *of_ports)
+        needs = host_needs(call, flavor, properties, nics)
+    base = replace(spec, flavor=flavor or spec.flavor, force_host=host)
+    spec = assemble(call, base, requests, needs, nics)
     # A released server stays released. One that runs without its GPUs gets those of a new flavor.
     return reduced_like(spec, server.footprint, current_spec) if server.is_released or flavor is None else spec
