@@ -1,4 +1,4 @@
-"""Removes admin-only commands from the hints in a refusal, for callers who may not run them."""
+"""Removes admin-only commands from stored faults and the scheduler's verdicts, for callers who may not run them."""
 
 from __future__ import annotations
 

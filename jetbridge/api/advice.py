@@ -30,6 +30,7 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.model.admission import SERVICE, is_offered
 from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import releases_on_stop
+from jetbridge.model.refusals import name_in_commands
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import may_use_reservation
 from jetbridge.model.server import Server, VmState
@@ -103,7 +104,8 @@ def advice(
     proven, can_wait = _tried(services, context, spec, excluded, holders, shared)
     sentences += _sentences(context, proven)
     own = (each.server for each in proven if each.release and each.server.project_id == spec.project_id)
-    holder = next((each.display_name for each in own if _is_stopped(each) and context.sees(each.project_id)), None)
+    stopped = [each for each in own if _is_stopped(each) and context.sees(each.project_id)]
+    holder = name_in_commands(stopped[0], context.project) if stopped else None
     if how_to_wait and can_wait and longest:
         sentences.append(f"To wait in the queue, {how_to_wait.format(duration=format_duration(longest))}.")
         return Advice(" ".join(filter(None, sentences)), longest, holder)

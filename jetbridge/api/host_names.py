@@ -1,4 +1,8 @@
-"""Removes host names from failure messages for callers who may not see hosts."""
+"""Removes host names from text that was written without knowing its reader.
+
+That is a stored fault, or text that quotes libvirt, Placement or an agent. A refusal that the API words itself leaves
+the name out instead: see ``model/refusals.py``.
+"""
 
 from __future__ import annotations
 

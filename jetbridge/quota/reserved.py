@@ -15,7 +15,6 @@ from jetbridge.model.reservation import Reservation
 from jetbridge.quota import demand
 from jetbridge.quota.checks import Headroom, Quotas
 from jetbridge.quota.resources import INSTANCES, Allowance, refusal
-from jetbridge.reasons import some
 
 
 def allowances_at(
@@ -72,11 +71,9 @@ def require_within(
         return max(totals, default=0)
 
     peaks = {each: peak(each) for each in allowances}
-    error = refusal([replace(each, used=each.used + more) for each, more in peaks.items()], new.amounts, count)
-    if error is None:
-        return
-    if refusal(peaks, new.amounts, count) is None:  # `jetbridge quota show` does not explain this refusal
-        names = some([each.name or each.id for each in overlapping])
-        error.message += f" The use includes the reservations for the same period ({names}), so another period may fit."
-        error.args = (error.message,)
-    raise error
+    # If it fits without the reservations, `jetbridge quota show` does not explain the refusal, so that names them.
+    fits_alone = refusal(peaks, new.amounts, count) is None
+    names = [each.name or each.id for each in overlapping] if fits_alone else []
+    with_peaks = [replace(each, used=each.used + more) for each, more in peaks.items()]
+    if error := refusal(with_peaks, new.amounts, count, reservations=names):
+        raise error

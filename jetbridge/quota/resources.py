@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 
 from jetbridge.errors import OverQuota
 from jetbridge.formats.pci_ids import product_name
+from jetbridge.reasons import some
 from jetbridge.sentences import Sentence
 
 UNLIMITED = -1
@@ -101,12 +102,19 @@ def max_fitting_count(allowances: Iterable[Allowance], each: Amounts) -> int | N
     return min((one.left // each[one.resource] for one in allowances if each.get(one.resource)), default=None)
 
 
-def refusal(allowances: Iterable[Allowance], each: Amounts, count: int = 1) -> OverQuota | None:
-    """Return the error for ``count`` such requests, naming every limit that they exceed."""
+def refusal(
+    allowances: Iterable[Allowance], each: Amounts, count: int = 1, *, reservations: Collection[str] = ()
+) -> OverQuota | None:
+    """Return the error for ``count`` such requests, naming every exceeded limit and the ``reservations`` that use it."""
     exceeded = [(one, total) for one in allowances if (total := count * each.get(one.resource, 0)) > one.left]
     if not exceeded:
         return None
-    error = OverQuota(limits="; ".join(one.describe(total) for one, total in exceeded))
+    limits = "; ".join(one.describe(total) for one, total in exceeded)
+    parts = [OverQuota.template.format(limits=limits)]
+    if reservations:
+        names = some(reservations)
+        parts.append(f"The use includes the reservations for the same period ({names}), so another period may fit.")
+    error = OverQuota(" ".join(parts), limits=limits)
     # A limit that can never be met matters most, and then the GPUs, which the CPUs and memory only follow.
     worst, total = max(exceeded, key=lambda pair: (pair[1] > pair[0].limit, is_device_class(pair[0].resource)))
     error.sentence = worst.sentence(total)

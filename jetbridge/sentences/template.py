@@ -40,6 +40,10 @@ def fill(template: str, fields: Mapping[str, Value], formats: Formats) -> list[P
     return _merged(parts)
 
 
+def field_names(template: str) -> set[str]:
+    return {name for _, name, _, _ in Formatter().parse(template) if name}
+
+
 def _fill_piece(piece: str, fields: Mapping[str, Value], formats: Formats) -> list[Part] | None:
     parts: list[Part] = []
     for literal, name, format_name, _ in Formatter().parse(piece):

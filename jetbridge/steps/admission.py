@@ -43,6 +43,7 @@ def caller_of(context: RequestContext, server: Server) -> Caller:
         lambda rule: allowed(context, rule, server.project_id, server.user_id),
         context.is_admin,
         allowed(context, "jetbridge:servers:extend:beyond_max"),
+        context.project,
     )
 
 

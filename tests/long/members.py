@@ -76,6 +76,7 @@ COMMANDS = {
     "openstack server reboot --hard": "hard-reboot",
     "openstack server resize confirm": "confirm",
     "openstack server resize revert": "revert",
+    "jetbridge stop": "stop",
     "jetbridge release": "release",
     "jetbridge start": "start",
     "jetbridge start --without-gpus": "start-without-gpus",

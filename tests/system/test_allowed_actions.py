@@ -112,10 +112,10 @@ def test_a_server_on_a_host_that_is_down_can_only_be_deleted(queue):
         *LOGINS,
         *DELETES,
     }
-    assert "Unpause it" in refusal(queue, server, "stop")
+    assert "You can unpause it" in refusal(queue, server, "stop")
     force_down(queue.cloud, "h1")
     assert offered(queue, server) == DELETES
-    assert "Unpause it" not in refusal(queue, server, "stop")
+    assert "You can unpause it" not in refusal(queue, server, "stop")
     for name in "shelve", "snapshot":
         assert "is down" in refusal(queue, server, name)
     assert dry_run(queue, server, "admin")["lacking_resources"] == ["evacuate"]

@@ -277,7 +277,7 @@ def test_copies_take_turns_and_one_that_waits_can_be_cancelled(cloud, capsys):
         cloud.act(first.id, "os-start")  # a repeated request is accepted
         stop = cloud.client.post(f"/servers/{first.id}/action", json={"os-stop": None})
         assert (
-            f"moving to another host, to start there. Cancel that with `jetbridge queue --cancel {first.id}"
+            f"moving to another host, to start there. You can leave the queue: `jetbridge queue --cancel {first.id}"
             in stop.text
         )
         assert cancel(second).status_code == 204

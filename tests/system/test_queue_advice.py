@@ -83,7 +83,7 @@ def test_a_refused_action_says_how_to_leave_the_queue_and_how_to_get_the_gpus_ba
     queue.cloud.wait(server, "SHUTOFF")
     assert "queue" not in conflict(queue, server, "os-stop")
     command("start", server, "--without-gpus")
-    assert f"openstack server stop {server}" in conflict(queue, server, "os-start")
+    assert f"jetbridge stop {server}" in conflict(queue, server, "os-start")
 
 
 def test_the_refused_start_of_a_server_in_error_advises_a_hard_reboot(queue):

@@ -124,7 +124,7 @@ def test_a_stop_inside_another_operation_releases_nothing(cloud):
 
 def test_actions_that_need_another_state_say_what_to_do(cloud):
     guest = Guest.boot(cloud, KINDS["pci"])
-    assert f"openstack server stop {guest.id}" in refusal(guest, RELEASE)
+    assert f"jetbridge stop {guest.id}" in refusal(guest, RELEASE)
     guest.do("os-stop")
     assert f"jetbridge release {guest.id}" in refusal(guest, WITHOUT_GPUS)
 

@@ -160,7 +160,7 @@ def test_other_actions_are_refused_until_the_rescue_ends(cloud):
     offered = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/allowed-actions").json()["actions"]
     assert set(offered) == {"unrescue", "stop", "rekey", "change-password", "reset-state", "delete", "force-delete"}
     status, message = refusal(guest, "createImage", {"name": "s"})
-    assert (status, f"openstack server unrescue {guest.id}" in message) == (409, True)
+    assert (status, f"jetbridge unrescue {guest.id}" in message) == (409, True)
     assert guest.do("os-stop") == "SHUTOFF"
     assert_no_rescue_is_left(cloud, root)
     assert refusal(guest, "unrescue")[0] == 409

@@ -6,7 +6,7 @@ After a 202, ``openstack ... --wait`` cannot see such a failure: the server just
 from __future__ import annotations
 
 import logging
-from collections.abc import Sequence
+from dataclasses import dataclass
 
 from jetbridge.api import shortages
 from jetbridge.api.admin_commands import hide_admin_commands
@@ -17,27 +17,82 @@ from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.db import request_specs
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model import states
+from jetbridge.model.mobility import STAY_KEY, asks_to_stay
 from jetbridge.model.needs import Quota
+from jetbridge.model.refusals import name_in_commands
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import format_duration
 from jetbridge.model.workflow import CONFINED_BY_QUOTA, Action
 from jetbridge.rpc.replies import MoveCheck
-from jetbridge.sentences import Sentence
+from jetbridge.sentences import Sentence, remedies
 from jetbridge.steps import waiting
 
 logger = logging.getLogger(__name__)
 
 
+@dataclass(frozen=True)
+class Misfit:
+    """Why no host can take an action, and what would work instead. It has only what the caller may see."""
+
+    server: Server
+    action: Action
+    verdict: str  # the scheduler's text
+    shortage: Sentence
+    advice: Advice
+    confined_by_quota: bool
+    # The action's handler adds these, after it has tried them.
+    confinement: str | None = None  # why a start tries only the server's own host
+    fits_elsewhere: bool = False  # if neither the request nor the server's property kept it there
+    fits_without_gpus: bool = False
+    flavor_in_place: str | None = None  # the ID of a resize's flavor, if ``change-flavor`` would accept it
+
+    def message(self) -> str:
+        uuid, transition = self.server.uuid, self.action.workflow.transition
+        assert transition is not None
+        parts: list[str | None] = [f"Cannot '{transition.name}' instance {uuid}."]
+        if self.confined_by_quota:
+            parts.append(CONFINED_BY_QUOTA)
+        parts += [f"{self.verdict.rstrip('.')}.", self.advice.text, self.confinement]
+        if self.fits_elsewhere:
+            parts.append(f"Another host has room. To start it there: {self._commands_to_move()}.")
+        if self.fits_without_gpus:
+            parts.append(remedies.advice("start_without_gpus", uuid))
+        if self.flavor_in_place is not None:
+            parts.append(
+                f"To change its flavor without a copy: `jetbridge change-flavor {uuid} {self.flavor_in_place}`."
+            )
+        return " ".join(filter(None, parts))
+
+    def sentence(self) -> Sentence:
+        """Return the shortage with the best remedy. Each of these cases replaces the remedy of those before it."""
+        sentence = self.shortage
+        if self.fits_without_gpus:
+            sentence = sentence.with_fields(remedy="start_without_gpus")
+        if sentence.family == "busy" and self.advice.max_wait_seconds:
+            sentence = sentence.with_fields(
+                remedy="queue",
+                wait=format_duration(self.advice.max_wait_seconds),
+                shelved=self.action.workflow.transition is states.UNSHELVE,
+                without_gpus=self.action.without_gpus,
+            )
+        if sentence.family == "busy" and self.advice.holder:
+            sentence = sentence.with_fields(remedy="free_own", holder=self.advice.holder)
+        return sentence
+
+    def _commands_to_move(self) -> str:
+        uuid = self.server.uuid
+        start = remedies.command("start_without_gpus" if self.action.without_gpus else "start", uuid)
+        if asks_to_stay(self.server):
+            return f"`openstack server unset --property {STAY_KEY} {uuid}` and then `{start}`"
+        return f"`{start}`"
+
+
 class DoesNotFit(Conflict):
-    """``refusal`` is the scheduler's text as the caller may see it, and ``rules`` names its reasons.
-
-    ``max_wait_seconds`` is the wait for which the request can ask, or 0 if the queue would not take it.
-    """
-
-    def __init__(self, message: str, refusal: str, rules: Sequence[str], max_wait_seconds: int) -> None:
-        super().__init__(message)
-        self.refusal, self.rules, self.max_wait_seconds = refusal, rules, max_wait_seconds
+    def __init__(self, misfit: Misfit) -> None:
+        super().__init__(misfit.message())
+        self.misfit = misfit
+        self.sentence = misfit.sentence()
 
     @property
     def code(self) -> str:
@@ -55,39 +110,21 @@ def require_fit(call: Call, server: Server, action: Action, spec: RequestSpec, *
     A request that ``may_wait`` is refused only if it fits no empty host. By default, the flavor says whether it does.
     """
     context, workflow = call.context, action.workflow
-    assert workflow.transition is not None
     if may_wait is None:
         with call.services.database.read() as conn:
             may_wait = waiting.granted_seconds(conn, spec.full_flavor, None, call.services.settings) > 0
     reply = _check(call, server, action, spec, may_wait=may_wait and workflow.may_wait)
     if (refusal := reply["refusal"]) is None:
         return
+    # This is the text that a failed build stores as its fault. It quotes Placement, agents and filters of other packages.
     with call.services.database.read() as conn:
-        refusal = hide_admin_commands(context, redact_hosts(hidden_hosts(conn, context, [refusal]), refusal))
+        verdict = hide_admin_commands(context, redact_hosts(hidden_hosts(conn, context, [refusal]), refusal))
     excluded, how_to_wait = _excluded_hosts(server, action), _how_to_wait(server, action, spec)
     told = advice(call.services, context, spec, reply["rules"], excluded=excluded, how_to_wait=how_to_wait)
-    sentences = [f"Cannot '{workflow.transition.name}' instance {server.uuid}.", f"{refusal.rstrip('.')}.", told.text]
-    if action.needs.quota is Quota.SECOND_HOST_OR_STAY and spec.force_host is not None:
-        sentences.insert(1, CONFINED_BY_QUOTA)
-    error = DoesNotFit(" ".join(filter(None, sentences)), refusal, reply["rules"], told.max_wait_seconds)
     (shortage,) = shortages.find(call.services, context, [spec], excluded)
-    error.sentence = _with_remedy(shortage or shortages.NO_ROOM, server, action, told)
-    raise error
-
-
-def _with_remedy(shortage: Sentence, server: Server, action: Action, told: Advice) -> Sentence:
-    """Add the best of the remedies that the scheduler has tried."""
-    sentence = shortage.with_fields(server=server.display_name)
-    if shortage.family != "busy":
-        return sentence
-    if told.max_wait_seconds:
-        sentence = sentence.with_fields(
-            remedy="queue",
-            wait=format_duration(told.max_wait_seconds),
-            shelved=action.workflow.transition is states.UNSHELVE,
-            without_gpus=action.without_gpus,
-        )
-    return sentence.with_fields(remedy="free_own", holder=told.holder) if told.holder else sentence
+    shortage = (shortage or shortages.NO_ROOM).with_fields(server=name_in_commands(server, context.project))
+    confined_by_quota = action.needs.quota is Quota.SECOND_HOST_OR_STAY and spec.force_host is not None
+    raise DoesNotFit(Misfit(server, action, verdict, shortage, told, confined_by_quota))
 
 
 def _check(call: Call, server: Server, action: Action, spec: RequestSpec, *, may_wait: bool) -> MoveCheck:
@@ -111,8 +148,11 @@ def _excluded_hosts(server: Server, action: Action) -> list[str]:
 
 def _how_to_wait(server: Server, action: Action, spec: RequestSpec) -> str | None:
     """Return the command that repeats a start or an unshelve with a wait."""
-    if action.workflow.transition is states.UNSHELVE and spec.force_host is None:
-        return f"run `jetbridge unshelve --queue {{duration}} {server.uuid}`"
-    if action.workflow.transition is states.START and server.vm_state in states.START.vm_states:
-        return f"run `jetbridge start {'--without-gpus ' if action.without_gpus else ''}--queue {{duration}} {server.uuid}`"
-    return None
+    unshelves = action.workflow.transition is states.UNSHELVE and spec.force_host is None
+    starts = action.workflow.transition is states.START and server.vm_state in states.START.vm_states
+    if not (unshelves or starts):
+        return None
+    command = remedies.command(
+        "queue", server.uuid, wait="{duration}", shelved=unshelves, without_gpus=action.without_gpus
+    )
+    return f"run `{command}`"

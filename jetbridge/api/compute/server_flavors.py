@@ -76,15 +76,13 @@ def _store(call: Call, loaded: Server, spec: RequestSpec, *, may_move: bool = Tr
         wait_for_end(call, operation)  # so that a start can follow at once
 
 
-def advice(call: Call, server_id: str, flavor_id: str) -> str:
-    """Return a sentence that suggests this action in place of a refused resize, if it would be accepted."""
+def would_accept(call: Call, server_id: str, flavor_id: str) -> bool:
+    """Return whether this action could take the place of a refused resize."""
     try:
         server, spec = _plan(call, server_id, flavor_id)
-        if not disk_space.has_space(call, server, CHANGE_FLAVOR, spec):
-            return ""
+        return disk_space.has_space(call, server, CHANGE_FLAVOR, spec)
     except JetbridgeError:
-        return ""
-    return f" To change its flavor without a copy: `jetbridge change-flavor {server.uuid} {flavor_id}`."
+        return False
 
 
 def new_flavor(call: Call, server: Server, flavor_id: str, *, may_undo_growth: bool = False) -> Flavor:
@@ -145,6 +143,6 @@ def _require_eventual_start(call: Call, server: Server, spec: RequestSpec) -> No
         require_fit(call, server, resolve("start", server), start, may_wait=True)
     except DoesNotFit as error:
         refused = f"Server {server.uuid} could never start with flavor {start.flavor.name}."
-        conflict = Conflict(f"{refused} {error.refusal.rstrip('.')}.")
+        conflict = Conflict(f"{refused} {error.misfit.verdict.rstrip('.')}.")
         conflict.sentence = error.sentence
         raise conflict from error

@@ -13,6 +13,7 @@ from jetbridge.api import fields
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_flavors
 from jetbridge.api.compute.action_arguments import parse_argument, parse_optional
+from jetbridge.api.compute.fit_check import DoesNotFit
 from jetbridge.api.compute.server_requests import FlavorRef
 from jetbridge.api.compute.server_turns import take_pending_rules
 from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec, start
@@ -71,8 +72,9 @@ def resize(call: Call, server_id: str, argument: Any) -> Response:
     gate.check(services.database, services.bus, call.context, "resize", keeps_reservations)
     try:
         response = start(call, server, "resize", spec)
-    except Conflict as error:
-        error.message += server_flavors.advice(call, server.uuid, new.flavorid)
+    except DoesNotFit as error:
+        if server_flavors.would_accept(call, server.uuid, new.flavorid):
+            raise DoesNotFit(replace(error.misfit, flavor_in_place=new.flavorid)) from None
         raise
     if mode := body.disk_config:
         call.services.database.write(lambda conn: servers.update(conn, server.uuid, auto_disk_config=mode == "AUTO"))

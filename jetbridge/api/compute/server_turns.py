@@ -17,15 +17,16 @@ from jetbridge.api import fields
 from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call
 from jetbridge.api.compute.action_arguments import no_argument, parse_argument
-from jetbridge.api.compute.fit_check import fits_now, require_fit
+from jetbridge.api.compute.fit_check import DoesNotFit, fits_now, require_fit
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.config.settings import Settings
 from jetbridge.db import compute_nodes, services
 from jetbridge.db import turn_rules as stored_rules
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, JetbridgeError
-from jetbridge.model.admission import under_way
-from jetbridge.model.mobility import STAY_KEY, asks_to_stay
+from jetbridge.errors import JetbridgeError
+from jetbridge.model import refusals
+from jetbridge.model.admission import as_error, under_way
+from jetbridge.model.mobility import STAY_KEY
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
@@ -112,26 +113,24 @@ def check_start(call: Call, server_id: str, name: str, *, stay: bool = False, wa
             server = turn_rules.as_at_start(conn, server)
         seconds = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings)
         if earlier and wait is not None and earlier.fields.wait_seconds != seconds:
-            raise Conflict(
-                f"Instance {server.uuid} is already being started, with another wait. To change that, first cancel it"
-                f" with `jetbridge queue --cancel {server.uuid}`, which gives up its place."
-            ).with_sentence("refused.waiting", remedy="cancel", server=server.display_name)
+            objection = refusals.BEING_STARTED.of(code="refused.waiting", other_wait=True, helped_by=["cancel"])
+            raise as_error(objection, facts, admission.caller_of(call.context, server))
         if earlier or not action.claims:
             return
         spec = spec_with(_within_quota(call, conn, server, action, stay=stay), server.flavor)
     try:
         require_fit(call, server, action, spec, may_wait=seconds > 0)
-    except Conflict as error:
+    except DoesNotFit as error:
         with call.services.database.read() as conn:
-            if note := confinement(conn, server, call.services.settings, stay=stay):
-                error.message += f" {note}"
-        if note and (command := _command_to_move(call, server, action)):
-            error.message += f" Another host has room. To start it there: {command}."
-        if not action.without_gpus and spec.pins_memory and _starts_without_gpus(call, server.uuid):
-            error.message += f" To start it without its GPUs: `jetbridge start --without-gpus {server.uuid}`."
-            if error.sentence and error.sentence.remedy not in ("queue", "free_own"):
-                error.sentence = error.sentence.with_fields(remedy="start_without_gpus")
-        raise
+            confined = confinement(conn, server, call.services.settings, stay=stay)
+        asks_for_devices = not action.without_gpus and spec.pins_memory
+        misfit = replace(
+            error.misfit,
+            confinement=confined,
+            fits_elsewhere=confined is not None and _fits_elsewhere(call, server, action),
+            fits_without_gpus=asks_for_devices and _starts_without_gpus(call, server.uuid),
+        )
+        raise DoesNotFit(misfit) from None
 
 
 def _within_quota(call: Call, conn: Connection, server: Server, action: Action, *, stay: bool = False) -> RequestSpec:
@@ -149,16 +148,12 @@ def confinement(conn: Connection, server: Server, settings: Settings, *, stay: b
     return f"The server can start only on its own host, because {reason}."
 
 
-def _command_to_move(call: Call, server: Server, action: Action) -> str | None:
-    """Return how the owner can start the server elsewhere now, if only the request or its property keeps it."""
+def _fits_elsewhere(call: Call, server: Server, action: Action) -> bool:
+    """Return whether the owner can start the server elsewhere now, if only the request or its property keeps it."""
     unconfined = replace(server, metadata={key: value for key, value in server.metadata.items() if key != STAY_KEY})
     with call.services.database.read() as conn:
         spec = turns.start_spec(conn, unconfined, call.services.settings, without_gpus=action.without_gpus)
-    if spec.force_host is not None or not fits_now(call, server, action, spec):
-        return None
-    start = f"`jetbridge start {'--without-gpus ' if action.without_gpus else ''}{server.uuid}`"
-    unset = f"`openstack server unset --property {STAY_KEY} {server.uuid}`"
-    return f"{unset} and then {start}" if asks_to_stay(server) else start
+    return spec.force_host is None and fits_now(call, server, action, spec)
 
 
 def _starts_without_gpus(call: Call, server_id: str) -> bool:

@@ -117,8 +117,8 @@ def allowed_actions(server_id: str, call: ComputeCall) -> Any:
                 withheld[name] = error
                 if isinstance(error, OverQuota) or not isinstance(error, Forbidden):
                     lacking.append(name)
-                if isinstance(error, DoesNotFit) and error.max_wait_seconds and name in _ASK_TO_WAIT:
-                    can_wait[name] = error.max_wait_seconds
+                if isinstance(error, DoesNotFit) and error.misfit.advice.max_wait_seconds and name in _ASK_TO_WAIT:
+                    can_wait[name] = error.misfit.advice.max_wait_seconds
     actions = [name for name in LISTED if name not in withheld]
     return {
         "actions": actions,
