@@ -10,7 +10,15 @@ from contextlib import suppress
 import httpx
 import pytest
 
-from jetbridge.model.workflow import CLAIM_AND_START, POWER, STOP_AND_RELEASE, VOLUME_CHANGES, WORKFLOWS
+from jetbridge.model.workflow import (
+    CLAIM_AND_START,
+    NIC_CHANGES,
+    POWER,
+    STOP_AND_RELEASE,
+    VOLUME_CHANGES,
+    WORKFLOWS,
+    changes,
+)
 from tests.kill.steps import PART_MOMENTS, PARTS, kill_point_id, kill_points
 from tests.system import points
 from tests.system.allocations import check_allocations
@@ -71,8 +79,8 @@ def test_a_flow_killed_at_a_message_or_commit_ends_and_leaks_nothing(
 def test_every_flow_has_a_kill_test() -> None:
     """A new flow needs its own kill test."""
     short = {kind for kind, workflow in WORKFLOWS.items() if not workflow.long}  # test_moves has the others
-    short.remove("change-flavor")  # test_results has its steps
-    short -= {"change-firmware", "grow-disk", "change-cd", "change-shares", "unrescue"}  # likewise
+    in_place = changes.WORKFLOWS.keys() - {*NIC_CHANGES, *VOLUME_CHANGES}
+    short -= {*in_place, "unrescue"}  # test_results has their steps, and demands a case for each new one
     # attach and detach are in test_ports, drain in test_drain, and the volume changes in test_volumes
     assert short == {*PARTS, *POWER, *VOLUME_CHANGES, "drain", STOP_AND_RELEASE, CLAIM_AND_START}  # and test_release
     assert set(ACTIONS) == set(POWER)

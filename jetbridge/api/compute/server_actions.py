@@ -28,7 +28,7 @@ from jetbridge.api.compute import (
     server_turns,
     servers,
 )
-from jetbridge.api.compute.action_arguments import parse_argument, parse_optional
+from jetbridge.api.compute.action_arguments import no_argument, parse_argument, parse_optional
 from jetbridge.api.compute.security_groups import change_group
 from jetbridge.api.compute.server_hardware import upgrade_hardware
 from jetbridge.api.compute.server_requests import SecurityGroup
@@ -86,8 +86,11 @@ class ResetState(fields.Body):
     state: Literal["active", "error"]
 
 
-def _without_argument(action: str, call: Call, server_id: str, argument: Any) -> Response:
-    return server_turns.power(call, server_id, action.removeprefix("os-"))
+def _begin_workflow(name: str, request: str, call: Call, server_id: str, argument: Any) -> Response:
+    """Handle an action that has no argument, and only starts its workflow."""
+    if request.startswith("jetbridge:"):  # Nova's own actions accept any value
+        no_argument(request, argument)
+    return server_turns.power(call, server_id, name)
 
 
 def _force_delete(call: Call, server_id: str, argument: Any) -> Response:
@@ -167,51 +170,59 @@ def _security_group(call: Call, server_id: str, argument: Any, *, member: bool) 
     return Response(status_code=202)
 
 
-def _rule(name: str) -> str:
-    return str(workflow.ACTIONS[name].needs.rule)
+Handler = Callable[[Call, str, Any], Response]
 
+HANDLERS: Mapping[str, Handler] = {
+    "jetbridge:start": server_turns.start,
+    "jetbridge:startOnHost": server_turns.start_on_host,
+    "reboot": _reboot,
+    "forceDelete": _force_delete,
+    "os-resetState": _reset_state,
+    "createImage": server_rebuild.create_image,
+    "rebuild": server_rebuild.rebuild,
+    "rescue": server_rescue.rescue,
+    "unrescue": server_rescue.unrescue,
+    "changePassword": server_logins.change_password,
+    "jetbridge:rekey": server_logins.rekey,
+    "shelve": server_moves.shelve,
+    "unshelve": server_moves.unshelve,
+    "jetbridge:unshelve": server_moves.unshelve_and_wait,
+    "resize": server_moves.resize,
+    "jetbridge:changeFlavor": server_flavors.change_flavor,
+    "jetbridge:upgradeHardware": upgrade_hardware,
+    "confirmResize": server_moves.confirm,
+    "revertResize": server_moves.revert,
+    "migrate": server_moves.migrate,
+    "evacuate": server_moves.evacuate,
+}
+"""The requests of ``model.workflow.ACTIONS`` that need more than ``_begin_workflow``."""
 
-ACTIONS: Mapping[str, tuple[str, Callable[[Call, str, Any], Response]]] = {
-    # action: policy rule, handler
+_OTHER_REQUESTS: Mapping[str, tuple[str, Handler]] = {
     "addSecurityGroup": ("os_compute_api:os-security-groups:add", partial(_security_group, member=True)),
     "removeSecurityGroup": ("os_compute_api:os-security-groups:remove", partial(_security_group, member=False)),
     "addFloatingIp": ("os_compute_api:os-floating-ips:add", server_floating_ips.add),
     "removeFloatingIp": ("os_compute_api:os-floating-ips:remove", server_floating_ips.remove),
-    "os-start": (_rule("start"), partial(_without_argument, "os-start")),
-    "os-stop": (_rule("stop"), partial(_without_argument, "os-stop")),
-    "jetbridge:release": (_rule("release"), server_turns.release),
-    "jetbridge:startWithoutGpus": (_rule("start-without-gpus"), server_turns.start_without_gpus),
-    "jetbridge:start": (_rule("start"), server_turns.start),
-    "jetbridge:startOnHost": (_rule("start"), server_turns.start_on_host),
-    "reboot": (_rule("reboot"), _reboot),
     "os-getConsoleOutput": ("os_compute_api:os-console-output", _console_output),
     "os-getSerialConsole": (remote_consoles.RULE, partial(remote_consoles.action, "serial")),
     "os-getVNCConsole": (remote_consoles.RULE, partial(remote_consoles.action, "vnc")),
     "lock": ("os_compute_api:os-lock-server:lock", _lock),
     "unlock": ("os_compute_api:os-lock-server:unlock", _unlock),
-    "pause": (_rule("pause"), partial(_without_argument, "pause")),
-    "unpause": (_rule("unpause"), partial(_without_argument, "unpause")),
-    "forceDelete": (_rule("force-delete"), _force_delete),
-    "os-resetState": (_rule("reset-state"), _reset_state),
-    "createImage": (_rule("snapshot"), server_rebuild.create_image),
-    "rebuild": (_rule("rebuild"), server_rebuild.rebuild),
-    "rescue": (_rule("rescue"), server_rescue.rescue),
-    "unrescue": (_rule("unrescue"), server_rescue.unrescue),
-    "changePassword": (_rule("change-password"), server_logins.change_password),
-    "jetbridge:rekey": (_rule("rekey"), server_logins.rekey),
-    "shelve": (_rule("shelve"), server_moves.shelve),
     "shelveOffload": ("os_compute_api:os-shelve:shelve_offload", server_moves.shelve_offload),
-    "unshelve": (_rule("unshelve"), server_moves.unshelve),
-    "jetbridge:unshelve": (_rule("unshelve"), server_moves.unshelve_and_wait),
-    "resize": (_rule("resize"), server_moves.resize),
-    "jetbridge:changeFlavor": (_rule("change-flavor"), server_flavors.change_flavor),
-    "jetbridge:upgradeHardware": (_rule("upgrade-hardware"), upgrade_hardware),
-    "confirmResize": (_rule("confirm"), server_moves.confirm),
-    "revertResize": (_rule("revert"), server_moves.revert),
-    "migrate": (_rule("migrate"), server_moves.migrate),
-    "evacuate": (_rule("evacuate"), server_moves.evacuate),
 }
+"""The requests that start no workflow and that ``allowed-actions`` does not list, each with its policy rule."""
 
+
+def _all_requests() -> dict[str, tuple[str, Handler]]:
+    requests = dict(_OTHER_REQUESTS)
+    for name, action in workflow.ACTIONS.items():
+        for request in action.requests:
+            handler = HANDLERS.get(request, partial(_begin_workflow, name, request))
+            requests[request] = str(action.needs.rule), handler
+    return requests
+
+
+ACTIONS = _all_requests()
+"""The policy rule and the handler of each key that the body can have."""
 
 ALTERNATIVES: Mapping[str, str] = {
     "os-migrateLive": "Use a cold migration, which restarts the guest: openstack server migrate",

@@ -16,7 +16,7 @@ from pydantic import StrictBool
 from jetbridge.api import fields
 from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call
-from jetbridge.api.compute.action_arguments import no_argument, parse_argument
+from jetbridge.api.compute.action_arguments import parse_argument
 from jetbridge.api.compute.fit_check import DoesNotFit, fits_now, require_fit
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.config.settings import Settings
@@ -166,11 +166,6 @@ def _starts_without_gpus(call: Call, server_id: str) -> bool:
     return fits_now(call, server, action, spec)
 
 
-def release(call: Call, server_id: str, argument: Any) -> Response:
-    no_argument("jetbridge:release", argument)
-    return power(call, server_id, "release")
-
-
 def start(call: Call, server_id: str, argument: Any) -> Response:
     body = parse_argument(Start, "jetbridge:start", argument)
     name = "start-without-gpus" if body.without_gpus else "start"
@@ -180,8 +175,3 @@ def start(call: Call, server_id: str, argument: Any) -> Response:
 def start_on_host(call: Call, server_id: str, argument: Any) -> Response:
     body = parse_argument(StartOnHost, "jetbridge:startOnHost", argument)
     return power(call, server_id, "start-without-gpus" if body.without_gpus else "start", stay=True)
-
-
-def start_without_gpus(call: Call, server_id: str, argument: Any) -> Response:
-    no_argument("jetbridge:startWithoutGpus", argument)
-    return power(call, server_id, "start-without-gpus")

@@ -6,7 +6,6 @@ An action that takes a flavor or an image is offered if the server admits it; it
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any
 
 from fastapi import APIRouter
 
@@ -21,13 +20,16 @@ from jetbridge.api.compute.servers import find
 from jetbridge.api.errors import sentence_of
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.exports import check_export
+from jetbridge.api.results import returns
 from jetbridge.errors import Forbidden, JetbridgeError, OverQuota
 from jetbridge.model.admission import resolve, withholding
 from jetbridge.model.server import Server
 from jetbridge.model.turn_rules import spec_with
+from jetbridge.model.workflow import ACTIONS
 from jetbridge.quota import disk_growth
 from jetbridge.sentences import Sentence
 from jetbridge.steps import admission, turn_rules
+from jetbridge.views.allowed_actions import AllowedActions
 
 Check = Callable[[Call, Server, str], None]
 
@@ -53,49 +55,29 @@ def _check_growth(call: Call, server: Server, name: str) -> None:
         disk_growth.admit(conn, call.context, server.project_id, 1)
 
 
-LISTED: Mapping[str, Check | None] = {
+CHECKS: Mapping[str, Check] = {
     "start": _check_start,
     "start-without-gpus": _check_start,
-    "cancel": None,
-    "release": None,
-    "stop": None,
-    "reboot": None,
     "hard-reboot": _check_start,
-    "pause": None,
-    "unpause": None,
     "snapshot": lambda call, server, name: check_snapshot(call, server),
     "export": lambda call, server, name: check_export(call, server),
-    "shelve": None,
     "unshelve": _check_unshelve,
-    "change-flavor": None,
     "grow-disk": _check_growth,
-    "change-cd": None,
-    "change-shares": None,
-    "resize": None,
     "migrate": _check_move,
-    "confirm": None,
-    "revert": None,
-    "rebuild": None,
     "rescue": lambda call, server, name: check_rescue(call, server),
-    "unrescue": None,
-    "rekey": None,
-    "change-password": None,
     "evacuate": _check_move,
-    "upgrade-hardware": None,
-    "replace-devices": None,
-    "reset-state": None,
-    "delete": None,
-    "force-delete": None,
 }
-"""The actions of ``model.workflow.ACTIONS`` that are listed, each with its handler's check of quotas and free resources."""
-
-_ASK_TO_WAIT = ("start", "start-without-gpus", "unshelve")
+"""The actions that take quota or free resources, each with its handler's check of those."""
 
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/servers/{server_id}/allowed-actions", dependencies=[policy.needs("os_compute_api:servers:show")])
-def allowed_actions(server_id: str, call: ComputeCall) -> Any:
+@router.get(
+    "/servers/{server_id}/allowed-actions",
+    dependencies=[policy.needs("os_compute_api:servers:show")],
+    **returns(AllowedActions),
+)
+def allowed_actions(server_id: str, call: ComputeCall) -> AllowedActions:
     """List the ``actions`` that this caller can use now, and why each other one is ``withheld``.
 
     ``lacking_resources`` names the withheld actions that the server's state admits. ``can_wait`` has those of them
@@ -107,19 +89,24 @@ def allowed_actions(server_id: str, call: ComputeCall) -> Any:
         facts = admission.load(conn, server, call.services.settings.service_down_time)
     caller, withheld, lacking = admission.caller_of(call.context, server), {}, []
     can_wait = {}
-    for name, check in LISTED.items():
+    listed = [name for name, action in ACTIONS.items() if action.listed]
+    for name in listed:
         if objection := withholding(name, facts, caller):
             withheld[name] = objection
-        elif check is not None:
+        elif check := CHECKS.get(name):
             try:
                 check(call, server, name)
             except JetbridgeError as error:
                 withheld[name] = error
                 if isinstance(error, OverQuota) or not isinstance(error, Forbidden):
                     lacking.append(name)
-                if isinstance(error, DoesNotFit) and error.misfit.advice.max_wait_seconds and name in _ASK_TO_WAIT:
+                if (
+                    isinstance(error, DoesNotFit)
+                    and error.misfit.advice.max_wait_seconds
+                    and ACTIONS[name].asks_to_wait
+                ):
                     can_wait[name] = error.misfit.advice.max_wait_seconds
-    actions = [name for name in LISTED if name not in withheld]
+    actions = [name for name in listed if name not in withheld]
     return {
         "actions": actions,
         "withheld": {name: error.message for name, error in withheld.items()},

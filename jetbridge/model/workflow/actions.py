@@ -1,4 +1,7 @@
-"""What can be asked of an existing server, and the workflow that each action starts."""
+"""What can be asked of an existing server, and the workflow that each action starts.
+
+The Compute API's actions and the list of ``allowed-actions`` come from ``ACTIONS``.
+"""
 
 from __future__ import annotations
 
@@ -31,6 +34,9 @@ class Action:
     instead: Callable[[Server], Action | None] = lambda server: None
     cancels: bool = False  # it needs an operation that is in a cancellable step
     without_gpus: bool = False
+    listed: bool = False  # in ``allowed-actions``, and so in the console
+    requests: tuple[str, ...] = ()  # its keys in the body of ``POST /servers/ID/action``
+    asks_to_wait: bool = False  # its request can name a wait in the queue
 
     @property
     def workflow(self) -> Workflow:
@@ -51,70 +57,97 @@ def _where(applies: Callable[[Server], object], variant: Action, usual: Action) 
     return replace(usual, instead=lambda server: variant if applies(server) else None)
 
 
+def _offer(action: Action, *requests: str, asks_to_wait: bool = False) -> Action:
+    """List an action for users. Without ``requests``, it needs a route of its own."""
+    return replace(action, listed=True, requests=requests, asks_to_wait=asks_to_wait)
+
+
+_START = _where(
+    lambda server: server.footprint is not Footprint.FULL, _starts(CLAIM_AND_START, repeatable=True), _starts("start")
+)
+_START_WITHOUT_GPUS = replace(_starts(CLAIM_AND_START, conditions=(needs.lacks_gpus,)), without_gpus=True)
+_RELEASE = _starts(STOP_AND_RELEASE, conditions=(needs.has_run, needs.has_host, needs.is_not_running))
+_STOP = _where(
+    lambda server: server.launched_at and (releases_on_stop(server.flavor) or server.is_released),
+    Action(replace(POWER["stop"].needs, overlap=Overlap.NONE), states.STOP, STOP_AND_RELEASE),
+    _starts("stop"),
+)
+# A server that runs without its GPUs stays without them.
+_HARD_REBOOT = _where(
+    lambda server: server.is_released,
+    _starts(CLAIM_AND_START, states.HARD_REBOOT, rule=f"{SERVERS_RULE}:reboot"),
+    _starts("hard-reboot"),
+)
+_RESCUE = _where(lambda server: server.is_released, _starts(CLAIM_AND_RESCUE), _starts("rescue"))
+# The other copy is deleted, so the one that stays must be reachable.
+_CONFIRM = Action(replace(AT_ANY_TIME, rule=f"{SERVERS_RULE}:confirm_resize", host=Host.UP), states.CONFIRM)
+_REVERT = Action(replace(AT_ANY_TIME, rule=f"{SERVERS_RULE}:revert_resize", host=Host.OTHER_UP), states.REVERT)
 _LOGIN_NEEDS = replace(AT_ANY_TIME, host=Host.UP, conditions=(needs.has_run, needs.has_login_hook))
+_REKEY = Action(replace(_LOGIN_NEEDS, rule="jetbridge:servers:rekey"), states.REKEY)
+_CHANGE_PASSWORD = Action(replace(_LOGIN_NEEDS, rule="os_compute_api:os-admin-password"), states.CHANGE_PASSWORD)
+_UPGRADE_HARDWARE = Action(replace(AT_ANY_TIME, rule=f"{SERVERS_RULE}:update", helps=needs.has_old_hardware))
+_REPLACE_DEVICES = Action(
+    Needs(
+        rule="jetbridge:devices:replace",
+        unlocked=False,
+        host=Host.TRIED,
+        overdue=Overdue.ALLOWED,
+        conditions=(needs.has_host, needs.is_not_running),
+        helps=needs.is_not_released,
+    ),
+    states.REPLACE_DEVICES,
+)
+_RESET_STATE = Action(
+    Needs(
+        rule="os_compute_api:os-admin-actions:reset_state",
+        unlocked=False,
+        host=Host.ANY,
+        overdue=Overdue.ALLOWED,
+        conditions=(needs.is_not_shelved,),
+        helps=needs.has_host,
+    )
+)
 
 ACTIONS: Mapping[str, Action] = {
-    "start": _where(
-        lambda server: server.footprint is not Footprint.FULL,
-        _starts(CLAIM_AND_START, repeatable=True),
-        _starts("start"),
-    ),
-    "start-without-gpus": replace(_starts(CLAIM_AND_START, conditions=(needs.lacks_gpus,)), without_gpus=True),
-    "release": _starts(STOP_AND_RELEASE, conditions=(needs.has_run, needs.has_host, needs.is_not_running)),
-    "stop": _where(
-        lambda server: server.launched_at and (releases_on_stop(server.flavor) or server.is_released),
-        Action(replace(POWER["stop"].needs, overlap=Overlap.NONE), states.STOP, STOP_AND_RELEASE),
-        _starts("stop"),
-    ),
-    "reboot": _starts("reboot"),
-    # A server that runs without its GPUs stays without them.
-    "hard-reboot": _where(
-        lambda server: server.is_released,
-        _starts(CLAIM_AND_START, states.HARD_REBOOT, rule=f"{SERVERS_RULE}:reboot"),
-        _starts("hard-reboot"),
-    ),
-    **{kind: _starts(kind) for kind in ("pause", "unpause", "snapshot", "export", "shelve", "unshelve", "resize")},
-    **{kind: _starts(kind) for kind in (CHANGE_FLAVOR, CHANGE_FIRMWARE)},
-    **{kind: _starts(kind) for kind in (GROW_DISK, CHANGE_CD, CHANGE_SHARES)},
-    "migrate": _starts("migration"),
+    # In the order of the console's menu.
+    "start": _offer(_START, "os-start", "jetbridge:start", "jetbridge:startOnHost", asks_to_wait=True),
+    "start-without-gpus": _offer(_START_WITHOUT_GPUS, "jetbridge:startWithoutGpus", asks_to_wait=True),
+    "cancel": _offer(Action(replace(AT_ANY_TIME, rule="jetbridge:queue:cancel"), cancels=True)),
+    "release": _offer(_RELEASE, "jetbridge:release"),
+    "stop": _offer(_STOP, "os-stop"),
+    "reboot": _offer(_starts("reboot"), "reboot"),
+    "hard-reboot": _offer(_HARD_REBOOT),  # an argument of ``reboot`` selects it
+    "pause": _offer(_starts("pause"), "pause"),
+    "unpause": _offer(_starts("unpause"), "unpause"),
+    "snapshot": _offer(_starts("snapshot"), "createImage"),
+    "export": _offer(_starts("export")),
+    "shelve": _offer(_starts("shelve"), "shelve"),
+    "unshelve": _offer(_starts("unshelve"), "unshelve", "jetbridge:unshelve", asks_to_wait=True),
+    CHANGE_FLAVOR: _offer(_starts(CHANGE_FLAVOR), "jetbridge:changeFlavor"),
+    GROW_DISK: _offer(_starts(GROW_DISK)),
+    CHANGE_CD: _offer(_starts(CHANGE_CD)),
+    CHANGE_SHARES: _offer(_starts(CHANGE_SHARES)),
+    "resize": _offer(_starts("resize"), "resize"),
+    "migrate": _offer(_starts("migration"), "migrate"),
+    "confirm": _offer(_CONFIRM, "confirmResize"),
+    "revert": _offer(_REVERT, "revertResize"),
+    "rebuild": _offer(_starts("rebuild"), "rebuild"),
+    "rescue": _offer(_RESCUE, "rescue"),
+    "unrescue": _offer(_starts("unrescue"), "unrescue"),
+    "rekey": _offer(_REKEY, "jetbridge:rekey"),
+    "change-password": _offer(_CHANGE_PASSWORD, "changePassword"),
+    "evacuate": _offer(_starts("evacuation"), "evacuate"),
+    "upgrade-hardware": _offer(_UPGRADE_HARDWARE, "jetbridge:upgradeHardware"),
+    "replace-devices": _offer(_REPLACE_DEVICES),
+    "reset-state": _offer(_RESET_STATE, "os-resetState"),
+    "delete": _offer(_starts("delete")),
+    "force-delete": _offer(_starts("delete", rule="os_compute_api:os-deferred-delete:force"), "forceDelete"),
+    # Other routes, or the service itself, ask for these.
+    **{kind: _starts(kind) for kind in ("attach", "detach", "attach-volume", "detach-volume", "recovery")},
+    CHANGE_FIRMWARE: _starts(CHANGE_FIRMWARE),
+    "edit": Action(AT_ANY_TIME),  # its metadata, security groups or volume attachments
     # A drain moves a server within the server's own start.
     "migrate-while-starting": Action(replace(WORKFLOWS["migration"].needs, overlap=Overlap.ANY)),
-    # The other copy is deleted, so the one that stays must be reachable.
-    "confirm": Action(replace(AT_ANY_TIME, rule=f"{SERVERS_RULE}:confirm_resize", host=Host.UP), states.CONFIRM),
-    "revert": Action(replace(AT_ANY_TIME, rule=f"{SERVERS_RULE}:revert_resize", host=Host.OTHER_UP), states.REVERT),
-    "rebuild": _starts("rebuild"),
-    "rescue": _where(lambda server: server.is_released, _starts(CLAIM_AND_RESCUE), _starts("rescue")),
-    "unrescue": _starts("unrescue"),
-    "rekey": Action(replace(_LOGIN_NEEDS, rule="jetbridge:servers:rekey"), states.REKEY),
-    "change-password": Action(replace(_LOGIN_NEEDS, rule="os_compute_api:os-admin-password"), states.CHANGE_PASSWORD),
-    "evacuate": _starts("evacuation"),
-    "cancel": Action(replace(AT_ANY_TIME, rule="jetbridge:queue:cancel"), cancels=True),
-    "replace-devices": Action(
-        Needs(
-            rule="jetbridge:devices:replace",
-            unlocked=False,
-            host=Host.TRIED,
-            overdue=Overdue.ALLOWED,
-            conditions=(needs.has_host, needs.is_not_running),
-            helps=needs.is_not_released,
-        ),
-        states.REPLACE_DEVICES,
-    ),
-    "reset-state": Action(
-        Needs(
-            rule="os_compute_api:os-admin-actions:reset_state",
-            unlocked=False,
-            host=Host.ANY,
-            overdue=Overdue.ALLOWED,
-            conditions=(needs.is_not_shelved,),
-            helps=needs.has_host,
-        )
-    ),
-    "delete": _starts("delete"),
-    "force-delete": _starts("delete", rule="os_compute_api:os-deferred-delete:force"),
-    **{kind: _starts(kind) for kind in ("attach", "detach", "attach-volume", "detach-volume", "recovery")},
-    "upgrade-hardware": Action(replace(AT_ANY_TIME, rule=f"{SERVERS_RULE}:update", helps=needs.has_old_hardware)),
-    "edit": Action(AT_ANY_TIME),  # its metadata, security groups or volume attachments
     "evict-by-release": _starts(STOP_AND_RELEASE),
     "evict-by-shelve": _starts("shelve", states.SHELVE_EXPIRED),
     "requeue": _starts(CLAIM_AND_START, host=Host.ANY),  # after a preemption
