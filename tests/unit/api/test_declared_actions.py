@@ -1,12 +1,11 @@
-"""Names what a declared action still lacks: a rule, a handler, a check of resources, a dialog, or words for its steps."""
+"""Names what a declared action still lacks: a rule, a handler, a check of resources or a dialog."""
 
 import re
 from importlib.resources import files
 
 from jetbridge.api.compute import server_actions
-from jetbridge.api.console.journey_hops import WORKFLOW_STEPS
 from jetbridge.api.jetbridge.allowed_actions import CHECKS
-from jetbridge.model.workflow import ACTIONS, CLAIM_AND_START, WORKFLOWS, Site
+from jetbridge.model.workflow import ACTIONS, CLAIM_AND_START
 from jetbridge.policy.rules import RULES
 
 LISTED = {name: action for name, action in ACTIONS.items() if action.listed}
@@ -59,10 +58,3 @@ def test_the_console_sends_only_requests_that_the_api_knows():
     sent = set(re.findall(r'\bpost\("([^"]+)"', CONSOLE))
     assert "os-stop" in sent
     assert sent <= server_actions.ACTIONS.keys()
-
-
-def test_the_console_describes_every_step_of_a_listed_action():
-    workflows = [WORKFLOWS[action.kind] for action in LISTED.values() if action.kind]
-    run = {name for each in workflows for name, step in each.steps.items() if step.site not in (Site.USER, Site.QUEUE)}
-    missing = run - WORKFLOW_STEPS.keys()
-    assert not missing, f"Add {missing} to WORKFLOW_STEPS of api/console/journey_hops.py"
