@@ -8,6 +8,8 @@ from typing import Any, NamedTuple
 
 import typer
 
+from jetbridge.cli.plain_help import with_plain_help
+
 
 class Panel(NamedTuple):
     """Commands by name. Each value is ``MODULE:NAME`` in this package, and names a function or a Typer group."""
@@ -130,7 +132,6 @@ _HIDDEN = {"package": "machine.package:package"}
 """Only the package's scripts call these."""
 
 _CONTEXT_SETTINGS = {"ssh": {"ignore_unknown_options": True}}  # they go to OpenSSH
-_METAVARS = {"config_file": "FILE", "fleet": "FILE", "state_dir": "FOLDER", "listen": "ADDRESS"}
 
 HELP_OPTIONS = ["-h", "--help"]
 
@@ -168,35 +169,3 @@ def _build(name: str, place: str) -> Any:
     return with_plain_help(typer.main.get_group(parent)).commands[name]
 
 
-def with_plain_help(command: Any, parent: Any = None) -> Any:
-    """Keep Python's notation out of the help of the command and its subcommands.
-
-    By default the parser shows types and limits such as ``<list[Path]>`` and ``[1<=x<=720]``.
-    """
-    context = command.context_class(command, parent=parent, **command.context_settings)
-    for parameter in (*command.params, command.get_help_option(context)):
-        if parameter is not None:
-            _hide_type(parameter)
-            _put_limits_in_words(parameter)
-    for subcommand in getattr(command, "commands", {}).values():
-        with_plain_help(subcommand, context)
-    return command
-
-
-def _hide_type(parameter: Any) -> None:
-    if parameter.param_type_name == "argument":
-        # An argument's name is its placeholder. Typer has no setting for the column of types.
-        parameter.display_type_rich = lambda ctx: None
-    elif parameter.metavar is None:
-        name = str(parameter.name)
-        parameter.metavar = "" if parameter.is_flag else _METAVARS.get(name, name.upper())
-
-
-def _put_limits_in_words(parameter: Any) -> None:
-    least, most = getattr(parameter, "min", None), getattr(parameter, "max", None)
-    if least is None:
-        return
-    limits = f"At least {least}." if most is None else f"From {least} to {most}."
-    parameter.help = f"{parameter.help} {limits}"
-    # Only the help reads these two. The parser checks values against the declaration.
-    parameter.min = parameter.max = None

@@ -33,7 +33,7 @@ MODULES = (
     *("jetbridge.config.fleet", "jetbridge.db.migrations.runner"),
     *("jetbridge.virt.libvirt.connection", "jetbridge.virt.libvirt.files"),
     *("uvicorn.lifespan.off", "uvicorn.loops.auto", "uvicorn.protocols.http.auto"),
-    *("uvicorn.protocols.websockets.auto", "typer._adapters", "sqlalchemy.dialects.sqlite"),
+    *("uvicorn.protocols.websockets.auto", "sqlalchemy.dialects.sqlite"),
 )
 """The modules that `jetbridge up` imports, including its lazy imports."""
 

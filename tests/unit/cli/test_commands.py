@@ -94,6 +94,7 @@ def test_an_argument_that_is_not_utf8_is_a_usage_error(command: list[str], capsy
         (["up", "--port", "70000"], "70000"),
         (["forward", "train", "70000"], "65535"),
         (["user", "invite", "ada", "--hours", "721"], "720"),
+        (["backup", "file", "--wait", "nan"], "'nan' must be a number, at least 0"),
         (["up", "--port", "x"], "'x'"),
         (["fleet", "frobnicate"], "frobnicate"),
     ],
