@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 import typer
 
 from jetbridge.cli.plain_help import with_plain_help
+from jetbridge.cli.shared.extras import has_service, require_service
 
 
 class Panel(NamedTuple):
@@ -131,6 +132,9 @@ PANELS = (
 _HIDDEN = {"package": "machine.package:package"}
 """Only the package's scripts call these."""
 
+_ALSO_REMOTE = ("doctor", "scan")
+"""The commands in ``machine`` that only talk to the API if they are given --host."""
+
 _CONTEXT_SETTINGS = {"ssh": {"ignore_unknown_options": True}}  # they go to OpenSSH
 
 HELP_OPTIONS = ["-h", "--help"]
@@ -156,7 +160,14 @@ class LazyCommands(Mapping[str, Any]):
         return len(self._places)
 
 
+def is_installed(name: str, place: str) -> bool:
+    """Return False for a local command in the small client."""
+    return not place.startswith("machine.") or name in _ALSO_REMOTE or has_service()
+
+
 def _build(name: str, place: str) -> Any:
+    if not is_installed(name, place):
+        return _refusing(name)
     module, _, attribute = place.partition(":")
     target = getattr(import_module(f"jetbridge.cli.{module}"), attribute)
     parent = typer.Typer(
@@ -169,3 +180,13 @@ def _build(name: str, place: str) -> Any:
     return with_plain_help(typer.main.get_group(parent)).commands[name]
 
 
+def _refusing(name: str) -> Any:
+    """Return a command that refuses whatever follows it. The real one's module may not even be importable here."""
+    parent = typer.Typer()
+    any_arguments = {"ignore_unknown_options": True, "allow_extra_args": True}
+
+    @parent.command(name, hidden=True, add_help_option=False, context_settings=any_arguments)
+    def refuse() -> None:
+        require_service(f"`jetbridge {name}`")
+
+    return typer.main.get_group(parent).commands[name]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import os
 import sys
 from functools import cache
@@ -84,6 +85,10 @@ def root(
 
 def main() -> None:
     """Run the command line and exit. Tracebacks are shown only if JETBRIDGE_DEBUG is set."""
+    if sys.platform == "win32":  # there, pipes and files default to a code page that lacks most characters
+        for stream in (sys.stdin, sys.stdout, sys.stderr):
+            if isinstance(stream, io.TextIOWrapper):
+                stream.reconfigure(encoding="utf-8-sig" if stream is sys.stdin else "utf-8", errors=stream.errors)
     sys.exit(run(sys.argv[1:]))
 
 

@@ -6,7 +6,7 @@ from typing import Annotated, Any
 
 import typer
 
-from jetbridge.cli.commands import PANELS
+from jetbridge.cli.commands import PANELS, is_installed
 
 _MORE = "`jetbridge COMMAND --help` explains a command, and `jetbridge help` lists all of them."
 
@@ -38,9 +38,11 @@ def print_overview(context: Any, *, everything: bool) -> None:
     from rich.text import Text
 
     root, out = context.command, Console(highlight=False, emoji=False, markup=False)
-    panels = {}
+    panels, missing = {}, []
     for panel in PANELS:
-        names = [*panel.common, *panel.rare] if everything else [*panel.common]
+        places = {**panel.common, **panel.rare} if everything else panel.common
+        names = [name for name, place in places.items() if is_installed(name, place)]
+        missing += [name for name in places if name not in names]
         panels[panel.title] = [(name, _summary(root.commands[name].help)) for name in names]
     panels["Options"] = [(", ".join(each.opts), each.help) for each in root.get_params(context)]
     width = max(len(name) for rows in panels.values() for name, _ in rows)
@@ -54,6 +56,8 @@ def print_overview(context: Any, *, everything: bool) -> None:
             table.add_row(name, Text.from_markup(summary))
         if rows:
             out.print(Panel(table, title=title, title_align="left", border_style="dim"))
+    if missing:
+        out.print(f"This is only the client. These commands need the whole of Jetbridge: {', '.join(missing)}.")
     if not everything:
         out.print(_MORE)
 

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from jetbridge.client.errors import FAILURE, UNREACHABLE, ClientError
+from jetbridge.client.extras import require_openstack
 from jetbridge.client.proxies import is_local
 
 DEFAULT_CLOUD = "jetbridge"
@@ -60,6 +61,7 @@ class Login:
 
     def __call__(self, keystone_url: str | None) -> tuple[str, str | None]:
         """Return a token. Unless the service itself asked for it by ``keystone_url``, also return the service's URL."""
+        require_openstack("a login with Keystone or an application credential")
         from urllib.parse import urlsplit
         from urllib.request import getproxies
 

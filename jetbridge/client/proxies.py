@@ -11,6 +11,7 @@ from contextlib import suppress
 from urllib.parse import urlsplit
 
 from jetbridge.client.errors import USAGE, ClientError
+from jetbridge.client.extras import pip_install
 
 _SOCKS_MODULES = ("socksio", "python_socks")
 
@@ -40,8 +41,8 @@ def proxy_for(url: str) -> str | None:
         return proxy
     if not all(map(importlib.util.find_spec, _SOCKS_MODULES)):
         raise ClientError(
-            "the environment names a SOCKS proxy, which needs two more packages: run `pip install socksio"
-            f" 'python-socks[asyncio]'` where Jetbridge is installed, or {bypass}",
+            "the environment names a SOCKS proxy, which needs two more packages: run"
+            f" `{pip_install(['socksio', 'python-socks[asyncio]'])}`, or {bypass}",
             USAGE,
         )
     return proxy if re.search(r":\d+$", proxy) else f"{proxy}:1080"

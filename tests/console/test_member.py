@@ -119,7 +119,7 @@ def test_the_defaults_give_a_key_a_password_and_the_driver_and_ask_for_its_licen
     check_layout(page, "member-ready")
     with page.expect_download() as download:
         button(page, "Download the client").click()
-    expect(commands(page).first).to_contain_text(f"pip install ~/Downloads/{download.value.suggested_filename}")
+    expect(commands(page).first).to_contain_text(f"python3 -I ~/Downloads/{download.value.suggested_filename}")
     with page.expect_popup() as manual:
         link(page.locator("main"), "Manual").click()
     expect(manual.value.locator("main h1")).to_be_visible()

@@ -166,5 +166,5 @@ def test_the_api_client_uses_that_proxy(environment):
 @pytest.mark.skipif(bool(importlib.util.find_spec("socksio")), reason="the packages for SOCKS are installed")
 def test_a_socks_proxy_names_the_packages_that_it_needs(environment):
     environment("all_proxy", "socks://127.0.0.1:1")
-    with pytest.raises(CliError, match="pip install socksio"):
+    with pytest.raises(CliError, match="pip install --prefer-binary socksio"):
         Client("https://gpu.test:8774").get("/x")

@@ -15,7 +15,9 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 PATH = "/ui/download"
 MAX_FORM_BYTES = 8192
-_FILE = re.compile(r"/jetbridge/v1/(servers/[0-9a-f-]{36}/exports/[0-9]{1,10}/file|console/client/wheel)")
+_FILE = re.compile(
+    r"/jetbridge/v1/(servers/[0-9a-f-]{36}/exports/[0-9]{1,10}/file|console/client/wheel|client/installer)"
+)
 _TOKEN = re.compile(r"[!-~]*")
 
 

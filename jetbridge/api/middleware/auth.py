@@ -74,6 +74,8 @@ _OPEN_GET = frozenset(
         "/accelerator/v2",
         "/jetbridge/v1",
         "/jetbridge/v1/authority",
+        "/jetbridge/v1/client/installer",
+        "/jetbridge/v1/client/wheel",
     ]
 )
 _OPEN_POST = frozenset(["/identity/v3/auth/tokens", "/jetbridge/v1/invitations/redeem"])

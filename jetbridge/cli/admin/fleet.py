@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 import typer
 
+from jetbridge.cli.shared.extras import require_service
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import some
@@ -65,6 +66,7 @@ def templates(as_json: Json = False) -> None:
 
       jetbridge fleet templates
     """
+    require_service("`jetbridge fleet templates`")
     from jetbridge.cli.shared.output import print_json, print_table
     from jetbridge.config.fleet import templates as known
 

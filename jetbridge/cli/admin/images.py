@@ -18,6 +18,7 @@ from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.api import Client
+from jetbridge.client.extras import require_openstack
 
 image = typer.Typer(
     no_args_is_help=True, help="Add and prepare images. `openstack image` lists, changes and deletes them."
@@ -58,6 +59,7 @@ def add(
 
       jetbridge image add disk.raw.xz --name training
     """
+    require_openstack("`jetbridge image add`")
     from jetbridge.cli.admin.image_source import is_url, local_image
     from jetbridge.formats.boot_loaders import boot_loaders
     from jetbridge.formats.qcow2 import is_truncated

@@ -11,6 +11,7 @@ from jetbridge.cli.shared.failures import FAILURE, USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import print_json
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.client.extras import require_openstack
 
 
 @with_service
@@ -71,6 +72,7 @@ def self_test(
 
       jetbridge self-test debian --host gpu2 --alias tesla-t4
     """
+    require_openstack("`jetbridge self-test`")
     from jetbridge.cli.admin.self_test_report import build_report, print_report
     from jetbridge.cli.admin.self_test_run import Request, SelfTest
 

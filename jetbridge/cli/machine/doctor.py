@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from jetbridge.cli.shared import completion
+from jetbridge.cli.shared.extras import require_service
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.findings import exit_on_error, report
 from jetbridge.cli.shared.options import ConfigFile, Json
@@ -71,6 +72,7 @@ def doctor(
       sudo jetbridge doctor --probe
     """
     if host is None:
+        require_service("`jetbridge doctor` without --host")
         from jetbridge.diagnose.doctor import examine
         from jetbridge.diagnose.networks import own_refusal_findings
         from jetbridge.diagnose.platform import unchecked

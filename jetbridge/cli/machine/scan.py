@@ -12,6 +12,7 @@ import typer
 
 from jetbridge.cli.machine.doctor import record_this_machine, save_record
 from jetbridge.cli.shared import completion
+from jetbridge.cli.shared.extras import require_service
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import note, warn
@@ -62,6 +63,8 @@ def scan(
     """
     from jetbridge.cli.shared.output import print_json, print_table
 
+    if host is None:
+        require_service("`jetbridge scan` without --host")
     if config_file and (record is None or host):
         raise CliError("--config-file needs --record, and cannot be combined with --host", USAGE)
     if record and nvlink:

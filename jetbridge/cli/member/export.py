@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Annotated, Any, BinaryIO
 
 import typer
 
+from jetbridge.cli.shared.extras import require_service
 from jetbridge.cli.shared.failures import FAILURE, USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
@@ -270,6 +271,7 @@ def _export_libvirt_guest(
     name: str, check: Callable[[bytes], None] = lambda head: None
 ) -> Iterator[tuple[int, Iterator[bytes]]]:
     """Copy the guest's disks to a temporary folder, and yield the size and data of their archive."""
+    require_service("reading a guest of libvirt")
     from jetbridge.cli.shared.output import note
     from jetbridge.formats import archive
     from jetbridge.virt.libvirt.foreign import ForeignGuest
