@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 
 from jetbridge.accelerator.profile import PROFILE, request_groups
 from jetbridge.api.jetbridge.built_in_aliases import gpu_models, with_built_in
@@ -13,19 +12,10 @@ from jetbridge.db.holdings import VGPU
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.pci.request import PciRequest
 from jetbridge.placement.groups import pci_groups
+from jetbridge.views.console import DeviceChoice
 
 
-@dataclass(frozen=True)
-class Choice:
-    """With ``counted``, the form appends the number of devices to ``value``."""
-
-    label: str
-    key: str
-    value: str
-    counted: bool = True
-
-
-def choices(services: ApiServices) -> Iterator[Choice]:
+def choices(services: ApiServices) -> Iterator[DeviceChoice]:
     with services.database.read() as conn:
         names = DeviceNames.read(conn)
         gpus = gpu_models(conn)
@@ -33,11 +23,15 @@ def choices(services: ApiServices) -> Iterator[Choice]:
     for alias in sorted(aliases):
         request = PciRequest(alias, 1, aliases[alias].properties, alias)
         model = names.of_alias(request, pci_groups([request]) if services.settings.pci_in_placement else ())
-        yield Choice(f"{model} (alias {alias})", "pci_passthrough:alias", f"{alias}:")
+        yield DeviceChoice(
+            label=f"{model} (alias {alias})", key="pci_passthrough:alias", value=f"{alias}:", counted=True
+        )
     for resource_class in sorted({each.resource_class for each in names.models if each.kind == VGPU}):
         (model,) = names.of_groups([RequestGroup("", {resource_class: 1})])
-        yield Choice(f"{model} (vGPU)", f"resources:{resource_class}", "")
+        yield DeviceChoice(label=f"{model} (vGPU)", key=f"resources:{resource_class}", value="", counted=True)
     for profile in services.accelerators.profiles() if services.accelerators else ():
         devices = names.of_groups(request_groups(profile.groups)[0])
         label = ", ".join(f"{count} × {model}" for model, count in devices.items())
-        yield Choice(f"{label} (device profile {profile.name})", PROFILE, profile.name, counted=False)
+        yield DeviceChoice(
+            label=f"{label} (device profile {profile.name})", key=PROFILE, value=profile.name, counted=False
+        )

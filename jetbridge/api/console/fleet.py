@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
-from typing import Any, Literal
+from typing import Literal
 
 from jetbridge.api.jetbridge import space
 from jetbridge.api.jetbridge.views import device_view, health_view, host_facts
@@ -24,35 +25,63 @@ from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.inventory import HostInventory
+from jetbridge.views.console_fleet import (
+    FleetOverview,
+    HostDetails,
+    HostOtherDevice,
+    HostPciDevice,
+    ModelCount,
+)
+from jetbridge.views.holdings import HoldingView
+from jetbridge.views.hosts import HostFacts
 
 HostFilter = Literal["", "up", "down", "disabled", "free", "faulty"]
 """A state of the host, or of at least one of its devices."""
 
 
-def overview(services: ApiServices, text: str, model: str, state: HostFilter, page: slice) -> dict[str, Any]:
+def overview(services: ApiServices, text: str, model: str, state: HostFilter, page: slice) -> FleetOverview:
     """Return totals of the whole fleet, and one page of the hosts that match."""
     with services.database.read() as conn:
         hosts = inventory.by_host(conn, utcnow(), services.settings.service_down_time)
         matching = [host for host in hosts if _matches(host, text.strip().lower(), model, state)]
         return {
-            "models": model_counts(hosts),
+            "models": _model_counts(hosts),
             "host_states": {each: sum(host.state == each for host in hosts) for each in inventory.HOST_STATES},
             "servers": servers.counts_by_state(conn),
             "space": space.summary(services, conn),
             "matching": len(matching),
-            "hosts": _host_views(conn, matching[page]),
+            "hosts": [
+                {**facts, "state": host.state, "devices": _model_counts([host])}
+                for host, facts in zip(matching[page], _host_facts(conn, matching[page]), strict=True)
+            ],
         }
 
 
-def model_counts(hosts: Iterable[HostInventory]) -> list[dict[str, Any]]:
-    """Count devices by state, for each kind and model, and for each address if the inventory has addresses."""
-    counts: dict[tuple[str, str, str], dict[str, int]] = {}
+def device_counts(hosts: Iterable[HostInventory]) -> dict[tuple[str, str, str], Counter[str]]:
+    """Count devices by state, for each address, model and kind. The address is empty if the inventory has none."""
+    counts: dict[tuple[str, str, str], Counter[str]] = defaultdict(Counter)
     for host in hosts:
         for (kind, model, state, address), count in host.devices.items():
-            counts.setdefault((address, model, kind), dict.fromkeys(kinds.STATES, 0))[state] += count
+            counts[address, model, kind][state] += count
+    return dict(sorted(counts.items()))
+
+
+def _model_counts(hosts: Iterable[HostInventory]) -> list[ModelCount]:
     return [
-        {"address": address, "model": model, "kind": kind, "states": states}
-        for (address, model, kind), states in sorted(counts.items())
+        {
+            "address": address,
+            "model": model,
+            "kind": kind,
+            "states": {
+                "free": states[kinds.FREE],
+                "used": states[kinds.USED],
+                "blocked": states[kinds.BLOCKED],
+                "cleaning": states[kinds.CLEANING],
+                "faulty": states[kinds.FAULTY],
+                "offline": states[kinds.OFFLINE],
+            },
+        }
+        for (address, model, kind), states in device_counts(hosts).items()
     ]
 
 
@@ -65,7 +94,7 @@ def _matches(host: HostInventory, text: str, model: str, state: str) -> bool:
     )
 
 
-def _host_views(conn: Connection, hosts: Sequence[HostInventory]) -> list[dict[str, Any]]:
+def _host_facts(conn: Connection, hosts: Sequence[HostInventory]) -> list[HostFacts]:
     ids = [host.id for host in hosts]
     nodes = {node.id: node for node in compute_nodes.listing(conn, ids)}
     usage, errors = compute_nodes.usage(conn, ids), providers.errors(conn)
@@ -74,29 +103,58 @@ def _host_views(conn: Connection, hosts: Sequence[HostInventory]) -> list[dict[s
     views = []
     for host in hosts:
         used = usage.get(host.id, compute_nodes.Usage())
-        view = host_facts(nodes[host.id], used, agents.get(host.name), errors.get(host.id), free.get(host.name))
-        views.append({**view, "state": host.state, "devices": model_counts([host])})
+        views.append(host_facts(nodes[host.id], used, agents.get(host.name), errors.get(host.id), free.get(host.name)))
     return views
 
 
-def host_details(services: ApiServices, name: str) -> dict[str, Any]:
+def host_details(services: ApiServices, name: str) -> HostDetails:
     """Return a host with its NUMA nodes and each device. Raises ``HostNotFound``."""
     with services.database.read() as conn:
         node = compute_nodes.of_host(conn, name)
-        (view,) = _host_views(conn, inventory.by_host(conn, utcnow(), services.settings.service_down_time, node.id))
+        (host,) = inventory.by_host(conn, utcnow(), services.settings.service_down_time, node.id)
+        (facts,) = _host_facts(conn, [host])
         functions = {each.device.address: each for each in pci_devices.listing(conn, host=name)}
         last_cleanings = cleanings.last(conn, {node.id})
         problems = device_health.problems(conn, node.id)
         current_holdings = holdings.current_on_host(conn, name)
-    for device in view["devices"]:
-        address = device["address"]
-        device["holders"] = [each for each in current_holdings if each.address == address]
-        if device["kind"] == holdings.PCI:
-            device.update(device_view(functions[address], last_cleanings.get((node.id, address))))
-        elif address in problems:
-            device.update(health=health_view(problems[address]), condition=problems[address].condition)
-    view["numa_nodes"] = [
-        {"id": cell.id, "cpus": len(cell.cpus | cell.pinnable), "memory_mb": cell.memory_mb}
-        for cell in (node.numa.cells if node.numa else ())
-    ]
-    return view
+    devices: list[HostPciDevice | HostOtherDevice] = []
+    for counted in _model_counts([host]):
+        address = counted["address"]
+        holders = [holding_view(each) for each in current_holdings if each.address == address]
+        if counted["kind"] == holdings.PCI:
+            function = device_view(functions[address], last_cleanings.get((node.id, address)))
+            pci: HostPciDevice = {**counted, "holders": holders, **function}
+            devices.append(pci)
+            continue
+        other: HostOtherDevice = {**counted, "holders": holders}
+        if address in problems:
+            other["health"] = health_view(problems[address])
+            other["condition"] = problems[address].condition
+        devices.append(other)
+    return {
+        **facts,
+        "state": host.state,
+        "devices": devices,
+        "numa_nodes": [
+            {"id": cell.id, "cpus": len(cell.cpus | cell.pinnable), "memory_mb": cell.memory_mb}
+            for cell in (node.numa.cells if node.numa else ())
+        ],
+    }
+
+
+def holding_view(holding: holdings.Holding, *, show_host: bool = True) -> HoldingView:
+    return {
+        "instance_uuid": holding.instance_uuid,
+        "server_name": holding.server_name,
+        "project_id": holding.project_id,
+        "user_id": holding.user_id,
+        "host": holding.host if show_host else None,
+        "kind": holding.kind,
+        "address": holding.address,
+        "device_key": holding.device_key,
+        "model": holding.model,
+        "resource_class": holding.resource_class,
+        "started_at": holding.started_at.isoformat(),
+        "ended_at": holding.ended_at.isoformat() if holding.ended_at else None,
+        "id": holding.id,
+    }

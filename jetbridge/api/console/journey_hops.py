@@ -20,6 +20,7 @@ from jetbridge.model.server import Server
 from jetbridge.model.span import Span
 from jetbridge.model.workflow import SELECT_HOST
 from jetbridge.placement.groups import groups_of
+from jetbridge.views.console_journeys import DeviceRequestForm
 
 HOPS = {
     "api": ("Accept the request", "The API checks the caller and the request, stores it, and responds before the work is done."),
@@ -208,7 +209,7 @@ def _leaves_queue(span: Span) -> bool:
     return (service_of(span.source), service_of(span.target)) == ("scheduler", "conductor")
 
 
-def request_forms(span: Span, facts: Facts) -> list[dict[str, str]]:
+def request_forms(span: Span, facts: Facts) -> list[DeviceRequestForm]:
     """Return the representations of the device request in this span: alias, request, pool, device or xml."""
     service = service_of(span.target)
     found: dict[str, list[str]] = {"xml": span.essentials.get("xml", "").splitlines()}

@@ -6,9 +6,7 @@ A journey is the trace of one request, and a hop is one of its spans.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import asdict
 from datetime import datetime
-from typing import Any
 
 from jetbridge.api.console.journey_checks import checks
 from jetbridge.api.console.journey_hops import Facts, cause_of, describe, device_models, is_undo, request_forms
@@ -20,9 +18,22 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import NotFound
 from jetbridge.journey.tree import steps
 from jetbridge.model.server import Server
+from jetbridge.views.console_journeys import ExplainedJourney, HopView, ServerRequestView
 
 
-def journey(services: ApiServices, server: Server, request_id: str | None) -> dict[str, Any]:
+def request_view(request: ServerRequest) -> ServerRequestView:
+    return {
+        "request_id": request.request_id,
+        "action": request.action,
+        "server": request.server,
+        "server_name": request.server_name,
+        "started_at": request.started_at.isoformat(),
+        "finished_at": request.finished_at.isoformat() if request.finished_at else None,
+        "outcome": request.outcome,
+    }
+
+
+def journey(services: ApiServices, server: Server, request_id: str | None) -> ExplainedJourney:
     """Return the hops of a request, by default of the one that created the server. Raises ``NotFound``."""
     request_id = request_id or server.request_id or ""
     services.flush_spans()
@@ -34,15 +45,24 @@ def journey(services: ApiServices, server: Server, request_id: str | None) -> di
         trace = steps(spans.of_requests(conn, [request_id]), server.uuid)
         facts = _facts(conn, server, request, history[: history.index(request)])
         reason = _reason(conn, request) if request.outcome == activity.FAILED else None
-    hops = journey_view(request_id, trace)["spans"] if trace else []
+    span_views = journey_view(request_id, trace)["spans"] if trace else []
     cause = cause_of(trace) if request.outcome == activity.FAILED else None
     failed_before = False
-    for index, (hop, step) in enumerate(zip(hops, trace, strict=True)):
+    hops: list[HopView] = []
+    for index, (span_view, step) in enumerate(zip(span_views, trace, strict=True)):
         title, text = describe(step.span)
-        hop.update(title=title, text=text, carried=request_forms(step.span, facts), checks=checks(step.span, facts))
-        hop["undo"] = (failed_before or cause is not None) and is_undo(step.span, request.action, failed_before)
+        hops.append(
+            {
+                **span_view,
+                "title": title,
+                "text": text,
+                "carried": request_forms(step.span, facts),
+                "checks": checks(step.span, facts),
+                "undo": (failed_before or cause is not None) and is_undo(step.span, request.action, failed_before),
+            }
+        )
         failed_before = failed_before or step.span.error is not None or index == cause
-    view = asdict(request) | {"models": device_models(facts), "hops": hops, "failure": None}
+    view: ExplainedJourney = {**request_view(request), "models": device_models(facts), "hops": hops, "failure": None}
     if request.outcome == activity.FAILED:
         released = [each for each in facts.devices if _during(each.ended_at, request)]
         view["failure"] = {

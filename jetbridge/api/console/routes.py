@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 from fastapi import APIRouter, Query, Response
 
@@ -20,6 +19,7 @@ from jetbridge.api.jetbridge.guest_state import guest_states
 from jetbridge.api.jetbridge.load import summaries
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns, returns_file
 from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import activity, holdings, reservation_members, routed, time_limits
 from jetbridge.db import servers as server_rows
@@ -33,6 +33,11 @@ from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import has_limit
 from jetbridge.network.ports import visible_networks
+from jetbridge.views.console import DeviceChoices, ImageChoices, NetworkChoices, ServerActivities, ServerRevision
+from jetbridge.views.console_fleet import FleetOverview, HostDetails
+from jetbridge.views.console_journeys import ExplainedJourney, ServerRequestList
+from jetbridge.views.holdings import DeviceHistory, HoldingList, NamedHolding
+from jetbridge.views.session import ClientDownload, SessionView
 
 PAGE = 25
 Offset = Annotated[int, Query(ge=0, lt=2**31)]
@@ -43,8 +48,8 @@ _HARDWARE = [needs("jetbridge:hosts:list"), needs("jetbridge:devices:list")]
 _JOURNEY = [needs("jetbridge:servers:journey")]
 
 
-@router.get("/session")
-def session(services: ServicesOf, names: NamesOf, context: ContextOf) -> Any:
+@router.get("/session", **returns(SessionView))
+def session(services: ServicesOf, names: NamesOf, context: ContextOf) -> SessionView:
     """Show the caller's user, project and permissions."""
     with services.database.read() as conn:
         has_routed = services.neutron is None and routed.get(conn) is not None
@@ -67,8 +72,8 @@ def session(services: ServicesOf, names: NamesOf, context: ContextOf) -> Any:
     }
 
 
-@router.get("/client")
-def client(services: ServicesOf) -> Any:
+@router.get("/client", **returns(ClientDownload))
+def client(services: ServicesOf) -> ClientDownload:
     """Show what a member needs to install the ``jetbridge`` command and to log in with it."""
     settings = services.settings
     authority = settings.api_ssl_ca_file
@@ -80,23 +85,25 @@ def client(services: ServicesOf) -> Any:
     }
 
 
-@router.get("/client/wheel")
+@router.get("/client/wheel", **returns_file("application/octet-stream"))
 def wheel(_: ContextOf) -> Response:
     """Download the service's own version of the package, to install with pip."""
     headers = {"Content-Disposition": f'attachment; filename="{client_wheel.file_name()}"'}
     return Response(client_wheel.content(), media_type="application/octet-stream", headers=headers)
 
 
-@router.get("/servers/{server_id}/revision", dependencies=[needs("os_compute_api:servers:show")])
-def revision(server_id: str, call: ComputeCall) -> Any:
+@router.get(
+    "/servers/{server_id}/revision", dependencies=[needs("os_compute_api:servers:show")], **returns(ServerRevision)
+)
+def revision(server_id: str, call: ComputeCall) -> ServerRevision:
     """Show a ``revision`` that changes when the server's page has to be loaded again."""
     with call.services.database.read() as conn:
         return {"revision": revision_of(conn, call.context, find(call, server_id, conn))}
 
 
 # The browser cannot reach an external Glance or Neutron, so the API lists their objects for it.
-@router.get("/images", dependencies=[needs("get_images")])
-def images(services: ServicesOf, context: ContextOf) -> Any:
+@router.get("/images", dependencies=[needs("get_images")], **returns(ImageChoices))
+def images(services: ServicesOf, context: ContextOf) -> ImageChoices:
     """List the ``images`` that the launch form offers."""
     active = (each for each in services.image_catalog.list(context) if each.status is ImageStatus.ACTIVE)
     # The launch form preselects the first image, and admins also see the private images of other projects.
@@ -121,58 +128,64 @@ def images(services: ServicesOf, context: ContextOf) -> Any:
     }
 
 
-@router.get("/networks", dependencies=[needs("get_network")])
-def networks(services: ServicesOf, context: ContextOf) -> Any:
+@router.get("/networks", dependencies=[needs("get_network")], **returns(NetworkChoices))
+def networks(services: ServicesOf, context: ContextOf) -> NetworkChoices:
     """List the ``networks`` that the launch form offers."""
     usable = (each for each in visible_networks(services.ports, context) if not each.external)
     return {"networks": [{"id": each.id, "name": each.name, "routed": each.id == NETWORK_ID} for each in usable]}
 
 
-@router.get("/flavor-devices", dependencies=[needs("os_compute_api:os-flavor-manage:create")])
-def devices_for_flavors(services: ServicesOf) -> Any:
+@router.get("/flavor-devices", dependencies=[needs("os_compute_api:os-flavor-manage:create")], **returns(DeviceChoices))
+def devices_for_flavors(services: ServicesOf) -> DeviceChoices:
     """List the kinds of ``devices`` that a new flavor can ask for."""
     return {"devices": list(flavor_devices.choices(services))}
 
 
-@router.get("/fleet", dependencies=_HARDWARE)
+@router.get("/fleet", dependencies=_HARDWARE, **returns(FleetOverview))
 def overview(
     services: ServicesOf, q: str = "", model: str = "", state: fleet.HostFilter = "", offset: Offset = 0
-) -> Any:
+) -> FleetOverview:
     """Show one page of the hosts and their devices."""
     return fleet.overview(services, q, model, state, slice(offset, offset + PAGE))
 
 
-@router.get("/hosts/{host}", dependencies=_HARDWARE)
-def one_host(services: ServicesOf, host: str) -> Any:
+@router.get("/hosts/{host}", dependencies=_HARDWARE, **returns(HostDetails))
+def one_host(services: ServicesOf, host: str) -> HostDetails:
     """Show one host with its devices and servers."""
     return fleet.host_details(services, host)
 
 
-@router.get("/hosts/{host}/devices/{address}/history", dependencies=_HARDWARE)
-def history(services: ServicesOf, names: NamesOf, host: str, address: str, offset: Offset = 0) -> Any:
+@router.get("/hosts/{host}/devices/{address}/history", dependencies=_HARDWARE, **returns(DeviceHistory))
+def history(services: ServicesOf, names: NamesOf, host: str, address: str, offset: Offset = 0) -> DeviceHistory:
     """List one page of the periods in which servers held a device."""
     with services.database.read() as conn:
         found = holdings.of_device(conn, host, address, limit=PAGE + 1, offset=offset)
     projects, users = names.projects, names.users
-    named = [
-        asdict(each)
-        | {"project": projects.get(each.project_id, each.project_id), "user": users.get(each.user_id, each.user_id)}
+    named: list[NamedHolding] = [
+        {
+            **fleet.holding_view(each),
+            "project": projects.get(each.project_id, each.project_id),
+            "user": users.get(each.user_id, each.user_id),
+        }
         for each in found[:PAGE]
     ]
     return {"holdings": named, "more": len(found) > PAGE}
 
 
-@router.get("/holdings", dependencies=[needs("jetbridge:servers:show")])
-def held(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query(max_length=4000)] = "") -> Any:
+@router.get("/holdings", dependencies=[needs("jetbridge:servers:show")], **returns(HoldingList))
+def held(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query(max_length=4000)] = "") -> HoldingList:
     """List the devices that the given servers hold."""
     with services.database.read() as conn:
         found = holdings.current_of_servers(conn, servers.split(","))
-    hidden = {} if policy.allowed(context, SHOW_HOST) else {"host": None}
-    return {"holdings": [asdict(each) | hidden for each in found if context.sees(each.project_id)]}
+    show_host = policy.allowed(context, SHOW_HOST)
+    visible = [each for each in found if context.sees(each.project_id)]
+    return {"holdings": [fleet.holding_view(each, show_host=show_host) for each in visible]}
 
 
-@router.get("/loads", dependencies=[needs("jetbridge:servers:show")])
-def loads(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query(max_length=4000)] = "") -> Any:
+@router.get("/loads", dependencies=[needs("jetbridge:servers:show")], **returns(ServerActivities))
+def loads(
+    services: ServicesOf, context: ContextOf, servers: Annotated[str, Query(max_length=4000)] = ""
+) -> ServerActivities:
     """Show the recent load and the deadline of the given servers, and why they were stopped or have failed."""
     with services.database.read() as conn:
         found = server_rows.get_many(conn, servers.split(",")).values()
@@ -183,7 +196,7 @@ def loads(services: ServicesOf, context: ContextOf, servers: Annotated[str, Quer
     sentences = {uuid: each.view() for uuid, each in server_sentences.of_servers(services, context, settled).items()}
     return {
         "loads": {
-            uuid: figures[uuid] | states[uuid] | {"deadline": deadlines[uuid], "sentence": sentences.get(uuid)}
+            uuid: {**figures[uuid], **states[uuid], "deadline": deadlines[uuid], "sentence": sentences.get(uuid)}
             for uuid in figures
         }
     }
@@ -202,21 +215,21 @@ def _deadlines(conn: Connection, servers: list[Server]) -> dict[str, str | None]
     return found
 
 
-@router.get("/journeys", dependencies=_JOURNEY)
+@router.get("/journeys", dependencies=_JOURNEY, **returns(ServerRequestList))
 def recent(
     services: ServicesOf,
     context: ContextOf,
     outcome: Literal["running", "succeeded", "failed"] | None = None,
     offset: Offset = 0,
-) -> Any:
+) -> ServerRequestList:
     """List one page of the recent requests that have a journey."""
     with services.database.read() as conn:
         scope = context.project_scope
         found = activity.requests(conn, project_id=scope, outcome=outcome, limit=PAGE + 1, offset=offset)
-    return {"requests": found[:PAGE], "more": len(found) > PAGE}
+    return {"requests": [journeys.request_view(each) for each in found[:PAGE]], "more": len(found) > PAGE}
 
 
-@router.get("/journeys/{key}", dependencies=_JOURNEY)
-def one_journey(services: ServicesOf, context: ContextOf, key: str, request: str | None = None) -> Any:
+@router.get("/journeys/{key}", dependencies=_JOURNEY, **returns(ExplainedJourney))
+def one_journey(services: ServicesOf, context: ContextOf, key: str, request: str | None = None) -> ExplainedJourney:
     """Show a server's journey with an explanation of each hop."""
     return journeys.journey(services, find_server(services, context, key, deleted_too=True), request)

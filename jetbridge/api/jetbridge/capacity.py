@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import Counter
-from typing import Any
 
 from fastapi import APIRouter
 
@@ -13,6 +12,7 @@ from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.built_in_aliases import gpu_models
 from jetbridge.api.jetbridge.device_names import DeviceNames
+from jetbridge.api.results import returns
 from jetbridge.db import flavors, queue, request_specs
 from jetbridge.errors import JetbridgeError
 from jetbridge.formats.pci_ids import product_name
@@ -23,12 +23,13 @@ from jetbridge.model.time_limit import limit_seconds
 from jetbridge.model.waiting import is_preemptible, longest_wait, wait_seconds
 from jetbridge.quota import demand, resources
 from jetbridge.quota.checks import Headroom
+from jetbridge.views.capacity import CapacityList, FlavorCapacity
 
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/capacity")
-def capacity(call: ComputeCall) -> Any:
+@router.get("/capacity", **returns(CapacityList))
+def capacity(call: ComputeCall) -> CapacityList:
     """Show how many servers of each of the ``flavors`` the caller can start.
 
     With ``waits``, a request waits for devices unasked. It can ask to wait for up to ``max_wait_seconds``.
@@ -43,11 +44,11 @@ def capacity(call: ComputeCall) -> Any:
         headroom = call.services.quotas.headroom(conn, call.context.project, call.context.user)
         names, gpu_ids = DeviceNames.read(conn), gpu_models(conn)
         moving = [requested_devices(each.spec) for each in queue.listing(conn) if each.moving_to]
-    views: dict[str, dict[str, Any]] = {}
+    views: dict[str, FlavorCapacity] = {}
     specs = []
     for flavor in sorted(visible, key=lambda flavor: flavor.name):
         idle = idle_limit(flavor)
-        view = views[flavor.flavorid] = {
+        views[flavor.flavorid] = {
             "id": flavor.flavorid,
             "name": flavor.name,
             "vcpus": flavor.vcpus,
@@ -63,38 +64,49 @@ def capacity(call: ComputeCall) -> Any:
             "gpu_vendors": [],
             "gpu_ids": [],
             "vgpu": False,
+            "fits": 0,
+            "reason": None,
+            "devices": {},
+            "moving": 0,
+            "models": {},
+            "limited_by": "flavor",
         }
         try:
             specs.append(request_for(call, flavor))
         except JetbridgeError as error:
-            view.update(devices={}, models={}, moving=0, fits=0, reason=error.message, limited_by="flavor")
+            views[flavor.flavorid]["reason"] = error.message
     payload = {"specs": [request_specs.to_json(spec) for spec in specs]}
     counted = call.services.bus.call(call.context, "scheduler", "count_capacity", payload, source="api")
     for spec, result in zip(specs, counted["capacity"], strict=True):
         cards = names.cards_of(spec, gpu_ids)
-        views[spec.flavor.flavorid].update(
-            result,
-            devices=requested_devices(spec),
-            moving=sum(not each.keys().isdisjoint(requested_devices(spec)) for each in moving),
-            models=names.of_spec(spec),
-            gpus=names.gpus_of(spec, gpu_ids),
-            gpu_vendors=cards.vendors,
-            gpu_ids=[":".join(each) for each in cards.ids],
-            vgpu=cards.has_vgpu,
-            **_within_quota(result["fits"], spec, headroom),
+        view = views[spec.flavor.flavorid]
+        view.update(
+            {
+                "fits": result["fits"],
+                "reason": result["reason"],
+                "limited_by": "hosts",
+                "devices": requested_devices(spec),
+                "moving": sum(not each.keys().isdisjoint(requested_devices(spec)) for each in moving),
+                "models": names.of_spec(spec),
+                "gpus": names.gpus_of(spec, gpu_ids),
+                "gpu_vendors": cards.vendors,
+                "gpu_ids": [":".join(each) for each in cards.ids],
+                "vgpu": cards.has_vgpu,
+            }
         )
+        _limit_to_quota(view, spec, headroom)
     for view in views.values():
         view["reason"] = view["reason"] and hide_admin_commands(call.context, view["reason"])
     return {"flavors": list(views.values())}
 
 
-def _within_quota(fits: int, spec: RequestSpec, headroom: Headroom) -> dict[str, Any]:
+def _limit_to_quota(view: FlavorCapacity, spec: RequestSpec, headroom: Headroom) -> None:
     per_server = demand.of_server(spec, headroom.kinds)
     allowed = resources.max_fitting_count(headroom.allowances, per_server)
-    if allowed is None or allowed > fits:
-        return {"limited_by": "hosts"}
+    if allowed is None or allowed > view["fits"]:
+        return
     error = resources.refusal(headroom.allowances, per_server)
-    return {"limited_by": "quota", "fits": allowed, "reason": error.message if error else None}
+    view.update({"limited_by": "quota", "fits": allowed, "reason": error.message if error else None})
 
 
 def requested_devices(spec: RequestSpec) -> dict[str, int]:

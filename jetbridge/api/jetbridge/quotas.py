@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any
 
 from fastapi import APIRouter
 
@@ -15,6 +14,7 @@ from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
 from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import quota_usage, volumes
@@ -42,6 +42,7 @@ from jetbridge.quota.resources import (
     is_device_class,
 )
 from jetbridge.quota.usage import project_usage
+from jetbridge.views.quotas import ProjectQuotas, QuotaList, QuotaView
 
 SHOW, UPDATE = "jetbridge:quotas:show", "jetbridge:quotas:update"
 _NON_DEVICE_RESOURCES = (
@@ -64,42 +65,42 @@ class QuotaChanges(Body):
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/quotas", dependencies=[needs(SHOW)])
-def own(call: ComputeCall, names: NamesOf) -> Any:
+@router.get("/quotas", dependencies=[needs(SHOW)], **returns(ProjectQuotas))
+def own(call: ComputeCall, names: NamesOf) -> ProjectQuotas:
     """Show the limits and the usage of the caller's project."""
     return _of_project(call.services, names, call.context.project)
 
 
-@router.get("/quotas/{project}", dependencies=[needs(SHOW)])
-def show(project: Line, call: ComputeCall, names: NamesOf) -> Any:
+@router.get("/quotas/{project}", dependencies=[needs(SHOW)], **returns(ProjectQuotas))
+def show(project: Line, call: ComputeCall, names: NamesOf) -> ProjectQuotas:
     """Show the limits and the usage of a project."""
     return _of_project(call.services, names, names.project_id(call, project))
 
 
-@router.put("/quotas/{project}", dependencies=[needs(UPDATE)])
-def update(project: Line, body: QuotaChanges, call: ComputeCall, names: NamesOf) -> Any:
+@router.put("/quotas/{project}", dependencies=[needs(UPDATE)], **returns(ProjectQuotas))
+def update(project: Line, body: QuotaChanges, call: ComputeCall, names: NamesOf) -> ProjectQuotas:
     """Change a project's limits. A null limit reverts to the default."""
     project_id, changes = names.project_id(call, project), _resolved(call.services, body.limits)
     call.services.database.write(lambda conn: db.set_limits(conn, project_id, changes))
     return _of_project(call.services, names, project_id)
 
 
-@router.get("/default-quotas", dependencies=[needs("os_compute_api:os-quota-sets:defaults")])
-def defaults(services: ServicesOf) -> Any:
+@router.get("/default-quotas", dependencies=[needs("os_compute_api:os-quota-sets:defaults")], **returns(QuotaList))
+def defaults(services: ServicesOf) -> QuotaList:
     """Show the limits of projects that have none of their own."""
     with services.database.read() as conn:
         return {"quotas": _rows(services, conn, db.defaults(conn), None)}
 
 
-@router.put("/default-quotas", dependencies=[needs("os_compute_api:os-quota-class-sets:update")])
-def update_defaults(services: ServicesOf, body: QuotaChanges) -> Any:
+@router.put("/default-quotas", dependencies=[needs("os_compute_api:os-quota-class-sets:update")], **returns(QuotaList))
+def update_defaults(services: ServicesOf, body: QuotaChanges) -> QuotaList:
     """Change the limits of projects that have none of their own."""
     changes = _resolved(services, body.limits)
     services.database.write(lambda conn: db.set_defaults(conn, changes))
     return defaults(services)
 
 
-def _of_project(services: ApiServices, names: Names, project_id: str) -> dict[str, Any]:
+def _of_project(services: ApiServices, names: Names, project_id: str) -> ProjectQuotas:
     with services.database.read() as conn:
         used = project_usage(conn, project_id, quota_usage.device_kinds(conn)).total()
         used[IMAGE_SIZE] = images.used_mib(conn, project_id)
@@ -113,7 +114,7 @@ def _of_project(services: ApiServices, names: Names, project_id: str) -> dict[st
 
 def _rows(
     services: ApiServices, conn: Connection, limits: Mapping[str, int], used: Counter[str] | None
-) -> list[dict[str, Any]]:
+) -> list[QuotaView]:
     kinds = quota_usage.device_kinds(conn)
     offered = {each.resource_class for of_host in inventories(conn).values() for each in of_host}.union(
         *(demand.device_classes(kind.resource_class, kind.vendor_id, kind.product_id) for kind in kinds)

@@ -21,6 +21,7 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.diagnosis import find_flavor
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import queue, quota_usage, request_specs, reservation_members, reservations, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -35,6 +36,13 @@ from jetbridge.model.waiting import PREEMPTIBLE_KEY, is_preemptible
 from jetbridge.quota import demand, reserved
 from jetbridge.sentences import Sentence
 from jetbridge.steps import evictions
+from jetbridge.views.reservations import (
+    CreatedReservation,
+    IdAndName,
+    ReservationList,
+    ReservationResult,
+    ReservationView,
+)
 
 RULE = "jetbridge:reservations:"
 CLOCK_SKEW = timedelta(minutes=5)
@@ -73,8 +81,8 @@ class Change(Body):
 router = APIRouter(prefix=f"{PREFIX}/reservations")
 
 
-@router.get("", dependencies=[needs(f"{RULE}list")])
-def index(call: ComputeCall, names: NamesOf, ended: bool = False) -> Any:
+@router.get("", dependencies=[needs(f"{RULE}list")], **returns(ReservationList))
+def index(call: ComputeCall, names: NamesOf, ended: bool = False) -> ReservationList:
     """List the ``reservations``. ``ended`` adds recent ones that are over."""
     project, (duration, advance) = call.context.project_scope, _member_limits(call)
     _review(call)
@@ -94,22 +102,22 @@ def index(call: ComputeCall, names: NamesOf, ended: bool = False) -> Any:
     }
 
 
-@router.post("", status_code=201, dependencies=[needs(f"{RULE}create")])
-def create(body: Creation, call: ComputeCall) -> Any:
+@router.post("", dependencies=[needs(f"{RULE}create")], **returns(CreatedReservation, 201))
+def create(body: Creation, call: ComputeCall) -> CreatedReservation | Response:
     """Reserve the devices of a ``flavor`` or of a ``server`` for a ``duration``. A 409 has the ``earliest`` start."""
     return _create(call, body.reservation)
 
 
-@router.get("/{key:path}", dependencies=[needs(f"{RULE}show")])
-def show(key: str, call: ComputeCall) -> Any:
+@router.get("/{key:path}", dependencies=[needs(f"{RULE}show")], **returns(ReservationResult))
+def show(key: str, call: ComputeCall) -> ReservationResult:
     """Show a reservation, by ID or name."""
     _review(call)
     with call.services.database.read() as conn:
         return {"reservation": _views(call, conn, [_find(call, conn, key)])[0]}
 
 
-@router.patch("/{key:path}", dependencies=[needs(f"{RULE}update")])
-def update(key: str, body: Change, call: ComputeCall) -> Any:
+@router.patch("/{key:path}", dependencies=[needs(f"{RULE}update")], **returns(ReservationResult))
+def update(key: str, body: Change, call: ComputeCall) -> ReservationResult | Response:
     """Extend or shorten a reservation, by its ``end`` or ``duration``. A refused extension has the ``latest`` end."""
     services = call.services
     with services.database.read() as conn:
@@ -133,7 +141,7 @@ def update(key: str, body: Change, call: ComputeCall) -> Any:
         return {"reservation": _views(call, conn, [_find(call, conn, found.id)])[0]}
 
 
-@router.delete("/{key:path}", status_code=204, dependencies=[needs(f"{RULE}delete")])
+@router.delete("/{key:path}", dependencies=[needs(f"{RULE}delete")], **returns_nothing())
 def delete(key: str, call: ComputeCall) -> Response:
     """End a reservation, and stop its servers."""
 
@@ -168,7 +176,7 @@ def _require_enabled(call: Call) -> None:
         raise Forbidden("Reservations are turned off. Ask an admin to set [reservations]enabled=true.")
 
 
-def _create(call: Call, new: NewReservation) -> Any:
+def _create(call: Call, new: NewReservation) -> CreatedReservation | Response:
     services, context = call.services, call.context
     _require_enabled(call)
     start, end = _period(call, new)
@@ -198,7 +206,7 @@ def _create(call: Call, new: NewReservation) -> Any:
         return {"reservation": view, "warning": _runs_outside(conn, server, view) if server else None}
 
 
-def _runs_outside(conn: Connection, server_uuid: str, view: Mapping[str, Any]) -> str | None:
+def _runs_outside(conn: Connection, server_uuid: str, view: ReservationView) -> str | None:
     """Return a warning if a reservation was made for a server that has devices now, and will not carry on into it."""
     server = servers.get_many(conn, [server_uuid]).get(server_uuid)
     if server is None or server.host is None or not evictions.holds_resources(server):
@@ -344,17 +352,18 @@ def _find(call: Call, conn: Connection, key: str) -> Reservation:
     return found[0]
 
 
-def _views(call: Call, conn: Connection, found: Sequence[Reservation]) -> list[dict[str, Any]]:
+def _views(call: Call, conn: Connection, found: Sequence[Reservation]) -> list[ReservationView]:
     now, ids = utcnow(), {each.id for each in found}
     chains = {server: each.chain for server, each in reservation_members.read(conn, now).items() if ids & {*each.chain}}
     members = [each for each in servers.get_many(conn, chains).values() if evictions.holds_resources(each)]
     made_for = servers.get_many(conn, [each.server for each in found if each.server])
 
-    def named(servers: Iterable[Server]) -> list[dict[str, str]]:
+    def named(servers: Iterable[Server]) -> list[IdAndName]:
         return [{"id": each.uuid, "name": each.display_name} for each in servers]
 
-    return [
-        {
+    views = []
+    for each in found:
+        view: ReservationView = {
             "id": each.id,
             "name": each.name,
             "project_id": each.project,
@@ -372,7 +381,8 @@ def _views(call: Call, conn: Connection, found: Sequence[Reservation]) -> list[d
             "risk": (each.risk or OUT_OF_SERVICE) if each.missing and not each.has_ended(now) else None,
             "servers": named(member for member in members if chains[member.uuid][0] == each.id),
             "carrying_on": named(member for member in members if each.id in chains[member.uuid][1:]),
-            **({"hosts": [host for host in each.hosts if host]} if call.allowed(f"{RULE}show:host") else {}),
         }
-        for each in found
-    ]
+        if call.allowed(f"{RULE}show:host"):
+            view["hosts"] = [host for host in each.hosts if host]
+        views.append(view)
+    return views

@@ -9,12 +9,12 @@ from typing import Any
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 
-from jetbridge.api.console.fleet import model_counts
+from jetbridge.api.console.fleet import device_counts
 from jetbridge.api.console.journey_hops import operation_of, service_of
 from jetbridge.api.jetbridge import backups, space
 from jetbridge.api.metrics.load import LoadMetrics
 from jetbridge.api.services import ApiServices
-from jetbridge.db import activity, channels, deliveries, host_audits, inventory, queue, servers, verdicts
+from jetbridge.db import activity, channels, deliveries, host_audits, inventory, kinds, queue, servers, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.model.backup import Kind
@@ -92,9 +92,9 @@ class Metrics:
             self._count_boots(conn, now)
             self._time_stages(conn)
         self._devices.clear()
-        for each in model_counts(hosts):
-            for state, count in each["states"].items():
-                self._devices.labels(each["kind"], each["model"], state).set(count)
+        for (_, model, kind), counts in device_counts(hosts).items():
+            for state in kinds.STATES:
+                self._devices.labels(kind, model, state).set(counts[state])
         for state in inventory.HOST_STATES:
             self._hosts.labels(state).set(sum(host.state == state for host in hosts))
         for vm_state in VmState:

@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from typing import TYPE_CHECKING, Annotated, Any
-from urllib.parse import quote
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -15,13 +13,13 @@ from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.quotas import QuotaList
 
 quota = typer.Typer(no_args_is_help=True, help="Limit the devices, servers and image storage of a project.")
 
 Default = Annotated[bool, typer.Option("--default", help="The limits of all projects that have none of their own.")]
 
 _LIMIT_KEYWORDS = {"unlimited": -1, "-1": -1, "default": None}
-_DEFAULTS = "/jetbridge/v1/default-quotas"
 _MAX_DRY_RUNS = 10
 """Each plans the whole queue. Further flavors show the scheduler's own reason."""
 
@@ -45,7 +43,8 @@ def show(
 
     if default and project:
         raise CliError("--default applies to all projects: omit it or the project", USAGE)
-    _print(service.connect().get(_DEFAULTS if default else _path(project)), as_json)
+    quotas = service.connect().quotas
+    _print(quotas.defaults() if default else quotas.show(project), as_json)
 
 
 @quota.command("set")
@@ -73,9 +72,9 @@ def set_limits(
     project, terms = (None, words) if default else (words[0], words[1:])
     if not terms or project == "":
         raise CliError("give a project (or --default) and a limit, as in `jetbridge quota set research GPU=4`", USAGE)
-    body = {"limits": dict(map(_limit, terms))}
-    client = service.connect()
-    _print(client.send("PUT", _DEFAULTS if default else _path(project), {}, body), as_json)
+    limits = dict(map(_limit, terms))
+    quotas = service.connect().quotas
+    _print(quotas.update_defaults(limits) if project is None else quotas.update(project, limits), as_json)
 
 
 @with_service
@@ -103,17 +102,19 @@ def capacity(service: Service, as_json: Json = False) -> None:
     from jetbridge.reasons import counted
 
     client = service.connect()
-    flavors = client.get("/jetbridge/v1/capacity")["flavors"]
+    flavors = client.capacity.list()
     if as_json:
         print_json(flavors)
         return
-    fields = "vcpus", "memory_mb", "fits", "limited_by"
     rows = (
         [
             each["name"],
-            each.get("models", each["devices"]),
-            *(each[field] for field in fields),
-            option_for(each, flavors) if "gpus" in each else None,
+            each["models"],
+            each["vcpus"],
+            each["memory_mb"],
+            each["fits"],
+            each["limited_by"],
+            option_for(each, flavors),
         ]
         for each in flavors
     )
@@ -124,7 +125,7 @@ def capacity(service: Service, as_json: Json = False) -> None:
     for flavor in flavors:
         if reason := busy.get(flavor["id"]) or flavor["reason"]:
             note(cell(f"{flavor['name']}: {reason}"))
-        if flavor.get("moving"):
+        if flavor["moving"]:
             note(
                 cell(
                     f"{flavor['name']}: devices are kept for {counted(flavor['moving'], 'server')} moving between hosts"
@@ -137,14 +138,10 @@ def _why_busy(client: Client, flavor_id: str) -> str:
     from jetbridge.cli.shared.sentences import said
 
     try:
-        sentence = client.get("/jetbridge/v1/dry-run", flavor=flavor_id)["dry_run"].get("sentence")
+        sentence = client.scheduler.dry_run(flavor_id)["sentence"]
     except CliError:  # a policy may forbid dry runs
         return ""
     return said(sentence, advice=False) if sentence and sentence["code"].startswith("busy.") else ""
-
-
-def _path(project: str | None) -> str:
-    return f"/jetbridge/v1/quotas/{quote(project, safe='')}" if project else "/jetbridge/v1/quotas"
 
 
 def _limit(term: str) -> tuple[str, int | None]:
@@ -154,7 +151,7 @@ def _limit(term: str) -> tuple[str, int | None]:
     return name, _LIMIT_KEYWORDS[value] if value in _LIMIT_KEYWORDS else int(value)
 
 
-def _print(result: Mapping[str, Any], as_json: bool) -> None:
+def _print(result: QuotaList, as_json: bool) -> None:
     from jetbridge.cli.shared.output import print_json, print_table, warn
 
     if as_json:

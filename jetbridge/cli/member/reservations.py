@@ -2,21 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from jetbridge.cli.shared import own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
 
+if TYPE_CHECKING:
+    from jetbridge.views.reservations import ReservationView
+
 reservation = typer.Typer(no_args_is_help=True, help="Reserve GPUs for a period.")
 
 Key = Annotated[str, typer.Argument(metavar="RESERVATION", help="Name or id.")]
-
-_PATH = "/jetbridge/v1/reservations"
 
 
 @reservation.command()
@@ -53,10 +55,15 @@ def create(
 
     if (flavor is None) == (server is None):
         raise CliError("give either --flavor or --server", USAGE)
-    body = {"flavor": flavor, "server": server, "count": count, "start": _start(start), "duration": duration}
-    created = service.connect().post(_PATH, {"reservation": {**body, "name": name}})
+    start = _start(start)
+    client = service.connect()
+    if server is not None:
+        server = own_servers.resolve(client, server, own_servers.Others.CHANGE).id
+    created = client.reservations.create(
+        flavor=flavor, server=server, count=count, start=start, duration=duration, name=name
+    )
     _print_one(created["reservation"], as_json)
-    if warning := created.get("warning"):
+    if warning := created["warning"]:
         warn(warning)
 
 
@@ -77,7 +84,7 @@ def list_reservations(
     """
     from jetbridge.cli.shared.output import print_json, print_table
 
-    found = service.connect().get(_PATH, ended="true" if ended else None)
+    found = service.connect().reservations.list(ended=ended)
     if as_json:
         print_json(found["reservations"])
         return
@@ -108,9 +115,8 @@ def show(service: Service, key: Key, as_json: Json = False) -> None:
 
       jetbridge reservation show workshop
     """
-    from jetbridge.client.session import segment
 
-    _print_one(service.connect().get(f"{_PATH}/{segment(key)}")["reservation"], as_json)
+    _print_one(service.connect().reservations.show(key), as_json)
 
 
 @reservation.command()
@@ -135,23 +141,18 @@ def change(
 
       jetbridge reservation change workshop --end 2026-01-31T18:00Z
     """
-    from jetbridge.client.session import segment
 
     if sum(each is not None for each in (extend, shorten, duration, end)) != 1:
         raise CliError("give exactly one of --extend, --shorten, --duration and --end", USAGE)
-    by = (
-        _delta("--extend", extend)
-        if extend is not None
-        else -_delta("--shorten", shorten)
-        if shorten is not None
-        else None
-    )
-    client, path = service.connect(), f"{_PATH}/{segment(key)}"
+    by = None
+    if extend is not None:
+        by = _delta("--extend", extend)
+    elif shorten is not None:
+        by = -_delta("--shorten", shorten)
+    reservations = service.connect().reservations
     if by is not None:
-        end = f"{datetime.fromisoformat(client.get(path)['reservation']['end']) + by:%Y-%m-%dT%H:%M:%SZ}"
-    _print_one(
-        client.send("PATCH", path, {}, {"reservation": {"end": end, "duration": duration}})["reservation"], as_json
-    )
+        end = f"{datetime.fromisoformat(reservations.show(key)['end']) + by:%Y-%m-%dT%H:%M:%SZ}"
+    _print_one(reservations.change(key, end=end, duration=duration), as_json)
 
 
 @reservation.command()
@@ -171,14 +172,13 @@ def delete(
       jetbridge reservation delete workshop
     """
     from jetbridge.cli.shared.output import note, print_json
-    from jetbridge.client.session import segment
 
     client = service.connect()
-    found = client.get(f"{_PATH}/{segment(key)}")["reservation"]
+    found = client.reservations.show(key)
     names = ", ".join(each["name"] for each in found["servers"])
     if names and not yes:
         raise CliError(f"cancelling reservation {key} stops its servers ({names}): add --yes to confirm", USAGE)
-    client.send("DELETE", f"{_PATH}/{found['id']}", {})
+    client.reservations.delete(found["id"])
     if as_json:
         print_json({"id": found["id"], "stopping": found["servers"]})
     elif found["status"] in ("ended", "cancelled"):
@@ -212,42 +212,41 @@ def _delta(option: str, text: str) -> timedelta:
     return timedelta(seconds=seconds)
 
 
-def _status(view: Mapping[str, Any]) -> str:
+def _status(view: ReservationView) -> str:
     return f"{view['status']}{', at risk' if view['at_risk'] else ''}"
 
 
-def _print_one(view: Mapping[str, Any], as_json: bool) -> None:
+def _print_one(view: ReservationView, as_json: bool) -> None:
     from jetbridge.cli.shared.output import print_json, print_table
 
     if as_json:
         print_json(view)
         return
-    fields = {
-        **{name: view[name] or None for name in ("id", "name")},
-        **({"for server": view["server"]["name"]} if view.get("server") else {}),
-        "flavor": view["flavor"]["name"],
-        **{name: view[name] for name in ("count", "start", "end")},
-        **{
-            name: view[name]
-            for name, usual in (("ready", "start"), ("stop", "end"))
-            if view.get(name, view[usual]) != view[usual]
-        },
-        "status": _status(view),
-        "servers": ", ".join(each["name"] for each in view["servers"]) or None,
-        **({"carrying on": ", ".join(each["name"] for each in view["carrying_on"])} if view.get("carrying_on") else {}),
-        **({"hosts": ", ".join(dict.fromkeys(view["hosts"]))} if "hosts" in view else {}),
-    }
+    fields: dict[str, object] = {"id": view["id"], "name": view["name"] or None}
+    if server := view["server"]:
+        fields["for server"] = server["name"]
+    fields.update(flavor=view["flavor"]["name"], count=view["count"], start=view["start"], end=view["end"])
+    if view["ready"] != view["start"]:
+        fields["ready"] = view["ready"]
+    if view["stop"] != view["end"]:
+        fields["stop"] = view["stop"]
+    fields["status"] = _status(view)
+    fields["servers"] = ", ".join(each["name"] for each in view["servers"]) or None
+    if view["carrying_on"]:
+        fields["carrying on"] = ", ".join(each["name"] for each in view["carrying_on"])
+    if "hosts" in view:
+        fields["hosts"] = ", ".join(dict.fromkeys(view["hosts"]))
     print_table(("FIELD", "VALUE"), fields.items(), empty="")
     _warn_at_risk([view])
 
 
-def _warn_at_risk(views: Sequence[Mapping[str, Any]]) -> None:
+def _warn_at_risk(views: Sequence[ReservationView]) -> None:
     from jetbridge.cli.shared.output import warn
 
     for view in views:
         if view["at_risk"]:
             warn(
                 f"reservation {view['name'] or view['id']} is at risk: no host has room for {view['missing']} of its"
-                f" {view['count']} servers from {view['start']}: {view.get('risk') or 'a device or host is out of service'}."
+                f" {view['count']} servers from {view['start']}: {view['risk']}."
                 " An admin finds the cause with `jetbridge audit`, `jetbridge devices health` and `jetbridge hosts`."
             )

@@ -1,0 +1,60 @@
+"""Data shaped for the web console's forms and its pages about servers."""
+
+from typing_extensions import TypedDict
+
+from jetbridge.views.guests import GuestState
+from jetbridge.views.load import LoadSummary
+from jetbridge.views.sentences import SentenceView
+
+
+class ServerRevision(TypedDict):
+    revision: str
+
+
+class ImageChoice(TypedDict):
+    id: str
+    name: str | None
+    builtin: bool
+    """The tiny image that ships with Jetbridge."""
+    iso: bool
+    hidden: bool
+
+
+class ImageChoices(TypedDict):
+    images: list[ImageChoice]
+
+
+class NetworkChoice(TypedDict):
+    id: str
+    name: str
+    routed: bool
+
+
+class NetworkChoices(TypedDict):
+    networks: list[NetworkChoice]
+
+
+class DeviceChoice(TypedDict):
+    """A kind of device, with the extra spec that requests it."""
+
+    label: str
+    key: str
+    value: str
+    counted: bool
+    """Whether the number of devices must be appended to ``value``."""
+
+
+class DeviceChoices(TypedDict):
+    devices: list[DeviceChoice]
+
+
+class ServerActivity(LoadSummary, GuestState):
+    deadline: str | None
+    """When a time limit or the end of a reservation stops the server."""
+    sentence: SentenceView | None
+    """Why it was stopped or has failed."""
+
+
+class ServerActivities(TypedDict):
+    loads: dict[str, ServerActivity]
+    """By the server's ID."""
