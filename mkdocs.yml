@@ -43,6 +43,7 @@ nav:
       - how-to/idle-gpus.md
   - Automation:
       - how-to/application-credentials.md
+      - how-to/python-client.md
       - how-to/terraform.md
       - how-to/packer.md
       - how-to/monitor-guests.md
@@ -99,6 +100,7 @@ nav:
   - Reference:
       - reference/hosts.md
       - reference/commands.md
+      - reference/server-arguments.md
       - reference/configuration.md
       - reference/options.md
       - reference/flavor-keys.md

@@ -7,7 +7,10 @@ import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from jetbridge.client.errors import NOT_FOUND, ClientError
 from jetbridge.client.resources import COMPUTE, V1, Resource
+from jetbridge.client.resources.flavors import Flavors
+from jetbridge.client.resources.images import Images
 from jetbridge.client.resources.queue import Queue
 from jetbridge.client.session import segment
 from jetbridge.client.waiting import Waiter
@@ -58,6 +61,18 @@ class Servers(Resource):
     def journey(self, uuid: str) -> ServerJourneys:
         result: ServerJourneys = self._session.get(f"{_path(uuid)}/journey")
         return result
+
+    def launch(self, name: str, *, flavor: str, image: str, queue: str | None = None, **fields: Any) -> str:
+        """Request a server on the project's network, and return its ID. The flavor and image are names or IDs.
+
+        ``queue`` is how long it may wait for a busy GPU, such as "2h". ``fields`` go to ``create``.
+        """
+        found = Flavors(self._session).find(flavor)
+        if found is None:
+            raise ClientError(f"there is no flavor {flavor}. `jetbridge capacity` lists the flavors", NOT_FOUND)
+        image_id = Images(self._session).id_of(image)
+        server = {"name": name, "flavorRef": found["id"], "imageRef": image_id, "networks": "auto", **fields}
+        return self.create(server, hints=None if queue is None else {"wait": queue})
 
     # These wait. After ``timeout`` seconds they raise ``WaitTimeout``, and the request stays.
 

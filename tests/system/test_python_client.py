@@ -1,0 +1,75 @@
+"""A script launches, awaits and stops servers, as docs/how-to/python-client.md says."""
+
+import re
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from jetbridge.client.connection import connect
+from jetbridge.client.errors import ClientError
+from jetbridge.client.waiting import NeverStarted, WaitTimeout
+from tests.system.cloud import running
+from tests.system.laptops import Site
+from tests.system.reservations import reservation_settings
+from tests.system.turns import ONE_MACHINE
+
+PAGE = Path(__file__).parents[2] / "docs/how-to/python-client.md"
+SIZE = {"flavor": "gpu.GPU", "image": "debian-13"}
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("script")
+    with running(folder, ONE_MACHINE, reservation_settings(folder)) as cloud:
+        yield Site(cloud)
+
+
+@pytest.fixture
+def servers(site, monkeypatch):
+    for name, value in {"URL": site.cloud.url, "USER": "ana", "PASSWORD": "secret"}.items():
+        monkeypatch.setenv(f"JETBRIDGE_{name}", value)
+    with closing(connect()) as client:
+        yield client.servers
+    site.reset()
+
+
+def test_the_pages_script_gets_the_gpu_and_gives_it_back(site, servers, capsys):
+    script, names = re.search("```python\n(.*?)```", PAGE.read_text(), re.DOTALL)[1], {}
+    exec(script.replace("gpu.A100", SIZE["flavor"]), names)
+    names["client"].close()
+    assert capsys.readouterr().out == "train has Tesla T4\n"
+    stopped = site.view("train")
+    assert (stopped["vm_state"], stopped["devices"]) == ("stopped", [])
+    with pytest.raises(ClientError, match="does not run: it is stopped"):
+        servers.wait(stopped["id"])
+
+
+def test_a_wait_for_a_busy_gpu_times_out_fails_or_is_stopped(site, servers):
+    first = servers.wait(servers.launch("first", **SIZE, metadata={"jetbridge:recipes": "jupyter"}))["id"]
+    with pytest.raises(WaitTimeout, match="still starting"):  # a simulated guest reports nothing
+        servers.wait(first, ready=True, timeout=0)
+
+    refused = servers.launch("refused", **SIZE, queue="0")
+    with pytest.raises(ClientError, match="does not run: No valid host") as caught:
+        servers.wait(refused)
+    assert caught.value.sentence["code"] == "busy.gpu"
+
+    second = servers.launch("second", **SIZE, queue="1h")
+    site.wait_queued(second)
+    with pytest.raises(WaitTimeout, match="Its request stays"):
+        servers.wait(second, timeout=0.1)
+    with pytest.raises(NeverStarted):
+        servers.stop(second)
+    servers.stop(first)
+    assert len(servers.wait(second)["devices"]) == 1
+
+    with pytest.raises(WaitTimeout):
+        servers.run(first, {"jetbridge:start": {"wait": "1h"}}, timeout=0)
+    assert servers.stop(first)["task_state"] is None
+    assert not site.listed()
+
+
+def test_an_unknown_flavor_is_named(servers):
+    with pytest.raises(ClientError, match="no flavor huge"):
+        servers.launch("train", flavor="huge", image="debian-13")
