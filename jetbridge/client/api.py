@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import cached_property
 
+from jetbridge.client.resources.accelerators import Accelerators
 from jetbridge.client.resources.adoption import Adoption
 from jetbridge.client.resources.archives import Archives
 from jetbridge.client.resources.backups import Backups
@@ -40,6 +41,10 @@ from jetbridge.client.session import Session
 
 class Client(Session):
     """A client of one service. Its results are the types of ``jetbridge.views``."""
+
+    @cached_property
+    def accelerators(self) -> Accelerators:
+        return Accelerators(self)
 
     @cached_property
     def adoption(self) -> Adoption:

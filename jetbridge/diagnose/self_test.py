@@ -15,9 +15,13 @@ from jetbridge.pci.alias import built_in_alias
 from jetbridge.pci.bars import size_of_bar
 from jetbridge.pci.device import Condition
 from jetbridge.pci.problem import SUSPECT
+from jetbridge.views.capacity import FlavorCapacity
+from jetbridge.views.devices import DeviceView, UnhealthyDevice
+from jetbridge.views.diagnosis import FunctionDetails
+from jetbridge.views.servers import ServerView
 
 View = Mapping[str, Any]
-"""A device or a flavor as the API lists it."""
+"""A flavor of the Compute API, or a part of the report."""
 
 PUBLIC_CHECKS = ("System", "IOMMU", "VFIO", "KVM", "Hypervisor", "Guest firmware", "Programs", "Confinement")
 """The results of `doctor` that hold no name, path or address of the installation."""
@@ -47,7 +51,7 @@ class Given:
         return function.ids == self.ids
 
 
-def free_device(devices: Iterable[View]) -> View | None:
+def free_device(devices: Iterable[DeviceView]) -> DeviceView | None:
     """Choose a device that a test costs nothing: not one for a single use, for a port, or that follows another."""
     for device in devices:
         is_free = (device["status"], device["condition"], device["used"]) == ("available", "ok", False)
@@ -56,7 +60,7 @@ def free_device(devices: Iterable[View]) -> View | None:
     return None
 
 
-def card_faults(health: Iterable[View]) -> dict[tuple[str, str], str]:
+def card_faults(health: Iterable[UnhealthyDevice]) -> dict[tuple[str, str], str]:
     """Return the causes in the API's device health that lie in hardware, by host and address."""
     return {
         (each["host"], each["address"]): each["health"]["reason"]
@@ -65,11 +69,13 @@ def card_faults(health: Iterable[View]) -> dict[tuple[str, str], str]:
     }
 
 
-def alias_of(device: View) -> str:
+def alias_of(device: DeviceView) -> str:
     return built_in_alias(device["vendor_id"], device["product_id"], device["dev_type"]).name
 
 
-def choose_flavor(flavors: Iterable[View], capacity: Iterable[View], alias: str, product: str | None) -> View | None:
+def choose_flavor(
+    flavors: Iterable[View], capacity: Iterable[FlavorCapacity], alias: str, product: str | None
+) -> View | None:
     """Return a flavor that fits now and asks for just one device, of this alias or product.
 
     A generated flavor comes first, because members use it. Otherwise the most memory does, as some faults need much.
@@ -144,7 +150,7 @@ def _logged_failures(address: str, messages: Iterable[str]) -> dict[int, str]:
     return {int(match[2]): match[1] for match in map(pattern.search, messages) if match}
 
 
-def cuda_problem(server: View) -> str | None:
+def cuda_problem(server: ServerView) -> str | None:
     """Say why the server's view does not show that its GPUs compute. A ready guest may have checked nothing."""
     readiness = server["readiness"]
     if readiness["code"] == "licence-needed":
@@ -158,7 +164,7 @@ def cuda_problem(server: View) -> str | None:
     return "the guest has not checked that a GPU computes. That needs an NVIDIA or AMD GPU, on a host of this release"
 
 
-def host_problems(functions: Iterable[View]) -> Iterator[str]:
+def host_problems(functions: Iterable[FunctionDetails]) -> Iterator[str]:
     """Yield what the host's own view of the tested functions shows to be wrong."""
     for function in functions:
         name = f"{function['ids']} at {function['address']}"

@@ -15,9 +15,14 @@ from jetbridge.diagnose.redaction import public_domain, public_extra_specs, publ
 from jetbridge.diagnose.self_test import PUBLIC_CHECKS, Given, View, find_in_guest, host_problems
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.pci.bars import size_of_bar
+from jetbridge.views.devices import DeviceView
+from jetbridge.views.diagnosis import BarView, DoctorReport, FunctionDetails, FunctionSummary, HardwareReport
 
 BOOTS = 2
 _NAME_WIDTH = 16
+
+_NO_DOCTOR = DoctorReport(host="", checks={}, devices=[], findings=[])
+_NO_HARDWARE = HardwareReport(host="", machine={}, functions={}, kernel_messages=[], qemu_messages=[])
 
 Rows = Iterator[tuple[str, str]]
 
@@ -30,34 +35,34 @@ class Result:
     warnings: list[str] = field(default_factory=list)
     flavor: View | None = None
     given: list[Given] = field(default_factory=list)
-    listed: Mapping[str, View] = field(default_factory=dict)  # the given devices of `jetbridge devices`, by address
+    listed: Mapping[str, DeviceView] = field(default_factory=dict)  # the given devices, by address
     boots: list[Boot] = field(default_factory=list)
     unanswered_messages: Sequence[str] = ()  # the guest kernel's, in a boot without an answer
     cuda: list[View] | None = None  # the passed check of each boot, or None if the test does not go on to CUDA
     domain: str | None = None
-    hardware: View | None = None
-    doctor: View | None = None
+    hardware: HardwareReport | None = None
+    doctor: DoctorReport | None = None
 
 
 def build_report(result: Result) -> dict[str, Any]:
-    doctor, hardware, flavor = result.doctor or {}, result.hardware or {}, result.flavor
-    checks, functions = doctor.get("checks", {}), list(hardware.get("functions", {}).values())
+    doctor, hardware, flavor = result.doctor or _NO_DOCTOR, result.hardware or _NO_HARDWARE, result.flavor
+    checks, functions = doctor["checks"], list(hardware["functions"].values())
     tested = {device.address for device in result.given}
     problems = [*result.problems, *host_problems(each for each in functions if each["address"] in tested)]
     guest_messages = [*(each for boot in result.boots for each in boot.messages), *result.unanswered_messages]
-    hosts = [hardware["host"]] if hardware else []
+    hosts = [hardware["host"]] if result.hardware else []
     return {
         "version": __version__,
-        "host": {**{name: checks[name] for name in PUBLIC_CHECKS if name in checks}, **hardware.get("machine", {})},
-        "findings": sorted({f"{each['code']} ({each['severity']})" for each in doctor.get("findings", ())}),
+        "host": {**{name: checks[name] for name in PUBLIC_CHECKS if name in checks}, **hardware["machine"]},
+        "findings": sorted({f"{each['code']} ({each['severity']})" for each in doctor["findings"]}),
         "flavor": flavor and {**flavor, "extra_specs": public_extra_specs(flavor["extra_specs"])},
         "devices": list(_devices(result, functions)),
         "host_devices": functions,
         "guest": {"kernel": result.boots[0].kernel, "firmware": result.boots[0].firmware} if result.boots else None,
         "cuda": result.cuda,
         "messages": {
-            "host_kernel": [public_text(each, hosts) for each in hardware.get("kernel_messages", ())],
-            "qemu": [public_text(each, hosts) for each in hardware.get("qemu_messages", ())],
+            "host_kernel": [public_text(each, hosts) for each in hardware["kernel_messages"]],
+            "qemu": [public_text(each, hosts) for each in hardware["qemu_messages"]],
             "guest_kernel": [public_text(each) for each in guest_messages],
         },
         "domain": result.domain and public_domain(result.domain),
@@ -67,19 +72,20 @@ def build_report(result: Result) -> dict[str, Any]:
     }
 
 
-def _devices(result: Result, functions: Sequence[View]) -> Iterator[dict[str, Any]]:
+def _devices(result: Result, functions: Sequence[FunctionDetails]) -> Iterator[dict[str, Any]]:
     found_by_boot = [find_in_guest(result.given, boot) for boot in result.boots]
     groups = {each["address"]: each["iommu_group"] for each in functions}
     for position, device in enumerate(result.given):
-        listed = result.listed.get(device.address, {})
+        listed = result.listed.get(device.address)
+        dev_type = listed["dev_type"] if listed else "accelerator"
         in_guest = [found[position] for found in found_by_boot]
         last = in_guest[-1] if in_guest else None
         yield {
             "address": device.address,
-            "product_name": listed.get("product_name") or product_name(*device.ids.split(":")),
-            "dev_type": "vGPU" if device.is_vgpu else listed.get("dev_type", "accelerator"),
-            "numa_node": listed.get("numa_node"),
-            "iommu_group": listed.get("iommu_group", groups.get(device.address)),
+            "product_name": (listed and listed["product_name"]) or product_name(*device.ids.split(":")),
+            "dev_type": "vGPU" if device.is_vgpu else dev_type,
+            "numa_node": listed["numa_node"] if listed else None,
+            "iommu_group": listed["iommu_group"] if listed else groups.get(device.address),
             "ids": device.ids,
             "seen": last is not None,
             "guest_driver": last and last.driver,
@@ -131,7 +137,7 @@ def _cuda_rows(checks: Sequence[View] | None) -> Rows:
         yield "PyTorch", checks[0]["pytorch_install"]
 
 
-def _host_rows(function: View) -> Rows:
+def _host_rows(function: FunctionDetails) -> Rows:
     state = f", {function['power_state']}" if function["power_state"] else ""
     yield "On the host", f"{_describe(function)}{state}{'' if function['responds'] else ', does not respond'}"
     yield from _block("  BARs", [_describe_bar(bar) for bar in function["bars"]])
@@ -158,10 +164,10 @@ def _block(name: str, lines: Sequence[str]) -> Rows:
         yield name if number == 0 else "", line
 
 
-def _describe(function: View) -> str:
+def _describe(function: FunctionSummary) -> str:
     return f"{function['address']} {function['ids']}, class {function['class']}, driver {function['driver'] or 'none'}"
 
 
-def _describe_bar(bar: View) -> str:
+def _describe_bar(bar: BarView) -> str:
     place = f"at {bar['start']}" if bar["assigned"] else "unassigned"
     return f"{bar['index']}: {size_of_bar(bar['size'])} of {'memory' if bar['memory'] else 'I/O ports'} {place}"

@@ -18,16 +18,17 @@ from jetbridge.cli.shared import watch
 from jetbridge.cli.shared.failures import NOT_FOUND, CliError
 from jetbridge.cli.shared.output import cell, note, warn
 from jetbridge.client.api import Client
-from jetbridge.client.session import segment
 from jetbridge.diagnose import guest_probe, self_test
 from jetbridge.diagnose.guest_probe import Boot
 from jetbridge.diagnose.redaction import public_text
 from jetbridge.diagnose.self_test import Given, View
 from jetbridge.model.recipes import GPU_DRIVER, LICENCE_KEY, NVIDIA, RECIPES_KEY
 from jetbridge.model.timeouts import pinning_seconds
+from jetbridge.views.devices import DeviceView
+from jetbridge.views.hosts import HostView
 
-_COMPUTE, _VERSION = "/compute/v2.1", "2.74"
-_API = "/jetbridge/v1"
+_VERSION = "2.74"
+"""From this microversion on, a new server can name its host."""
 _MIN_PAUSE, _MAX_PAUSE = 0.2, 10.0
 _OPERATION_SECONDS = 300
 """The least time for a build, a reboot or a delete, apart from pinning the guest's memory."""
@@ -54,7 +55,7 @@ class SelfTest:
         self._client, self._request = client, request
         self._name = f"self-test-{secrets.token_hex(4)}"
         self._host = request.host
-        self._hosts: list[View] = []
+        self._hosts: list[HostView] = []
         self._earlier_faults: Mapping[tuple[str, str], str] = {}
         self._private_names: set[str] = set()
         self._operation_seconds = max(_OPERATION_SECONDS, request.timeout)
@@ -76,13 +77,13 @@ class SelfTest:
                 raise
 
     def _test(self, stack: ExitStack) -> None:
-        self._hosts = self._client.get(f"{_API}/hosts")["hosts"]
+        self._hosts = self._client.hosts.list()
         self._earlier_faults = self._card_faults()
         image_id = self._client.images.id_of(self._request.image)
         recipe = self._recipe_fields(image_id)
         self._create_flavor(self._choose_flavor(), stack, installs="networks" in recipe)
         if self._host is None:  # a failed build has no host, so choose the host to examine first
-            placements = self._client.get(f"{_API}/dry-run", flavor=self._name, image=image_id)["dry_run"]["placements"]
+            placements = self._client.scheduler.dry_run(self._name, image=image_id)["placements"]
             self._host = placements[0]["host"] if placements else None
         note(f"booting the server {self._name}")
         server = self._create_server(image_id, recipe)
@@ -92,7 +93,7 @@ class SelfTest:
             return
         earlier = self._latest_boot(server)
         note("rebooting it, which resets its devices")
-        self._post(f"/servers/{server}/action", {"reboot": {"type": "SOFT"}})
+        self._client.servers.action(server, {"reboot": {"type": "SOFT"}})
         if self._check_boot(server, earlier):
             self._check_cuda(server, _AFTER_RESET)
 
@@ -118,10 +119,7 @@ class SelfTest:
 
     def _choose_flavor(self) -> View:
         request = self._request
-        headers = {"OpenStack-API-Version": f"compute {_VERSION}"}
-        flavors = self._client.send("GET", f"{_COMPUTE}/flavors/detail", {"is_public": "None"}, None, headers)[
-            "flavors"
-        ]
+        flavors = self._client.flavors.details()
         if request.flavor is not None:
             if named := next((each for each in flavors if request.flavor in (each["id"], each["name"])), None):
                 return dict(named)
@@ -130,14 +128,14 @@ class SelfTest:
         if alias is None:
             device = self._free_device()
             alias, product, self._host = self_test.alias_of(device), device["product_name"], device["host"]
-        capacity = self._client.get(f"{_API}/capacity")["flavors"]
+        capacity = self._client.capacity.list()
         if flavor := self_test.choose_flavor(flavors, capacity, alias, product):
             return flavor
         warn(f"no flavor for one {product or alias} fits now, so the guest is minimal. Some faults need a larger one")
         return self_test.minimal_flavor(alias)
 
-    def _free_device(self) -> View:
-        devices = self._client.get(f"{_API}/devices", host=self._host)["devices"]
+    def _free_device(self) -> DeviceView:
+        devices = self._client.devices.list(host=self._host)
         if device := self_test.free_device(devices):
             return device
         raise CliError(
@@ -153,28 +151,28 @@ class SelfTest:
         self._operation_seconds += round(pinning_seconds(size["ram"]))
         disk = max(model.get("disk", 0), _DISK_FOR_DRIVER_GB) if installs else 0  # 0 is the image's size
         flavor = {"id": self._name, "name": self._name, **size, "disk": disk, "os-flavor-access:is_public": False}
-        self._post("/flavors", {"flavor": flavor})
+        self._client.flavors.create(flavor)
         stack.callback(self._delete_flavor)
         extra_specs = self_test.extra_specs_for_test(model)
         self.result.flavor = {**size, "extra_specs": extra_specs}
-        self._post(f"/flavors/{self._name}/os-extra_specs", {"extra_specs": extra_specs})
+        self._client.flavors.set_extra_specs(self._name, extra_specs)
 
     def _create_server(self, image_id: str, recipe: Mapping[str, Any]) -> str:
         script = base64.b64encode(guest_probe.GUEST_SCRIPT.encode()).decode()
         body = {"name": self._name, "flavorRef": self._name, "imageRef": image_id, "networks": "none"}
         body |= {"user_data": script, **recipe, **({"host": self._host} if self._host else {})}
-        return str(self._post("/servers", {"server": body})["server"]["id"])
+        return self._client.servers.create(body, version=_VERSION)
 
     def _delete_flavor(self) -> None:
         with self._reporting("deleting the flavor"):
-            self._client.send("DELETE", f"{_COMPUTE}/flavors/{self._name}", {})
+            self._client.flavors.delete(self._name)
 
     def _delete(self, server: str) -> None:
         note(f"deleting the server {self._name}")
         with self._reporting("deleting the server"):
-            self._client.send("DELETE", f"{_COMPUTE}/servers/{server}", {})
+            self._client.servers.delete(server)
             for _ in _polls(self._operation_seconds):
-                if not self._client.get_or_none(f"{_COMPUTE}/servers/{server}", "server"):
+                if not self._client.servers.details_or_none(server):
                     return
             raise CliError(f"it still exists after {self._operation_seconds} s. Run `jetbridge audit`")
 
@@ -210,13 +208,10 @@ class SelfTest:
 
     def _latest_boot(self, server: str) -> Boot:
         """The recipe may have rebooted the guest, and that boot's answer must not count as the one after the reset."""
-        boot, output = self.result.boots[-1], self._console(server)
+        boot, output = self.result.boots[-1], self._client.servers.console_output(server)
         while later := guest_probe.read_boot(guest_probe.since(output, boot)):
             boot = later
         return boot
-
-    def _console(self, server: str) -> str:
-        return str(self._post(f"/servers/{server}/action", {"os-getConsoleOutput": {}})["output"])
 
     def _wait_until_active(self, server: str) -> str | None:
         """Return why the build or the reboot has failed, or None."""
@@ -230,7 +225,7 @@ class SelfTest:
         note("waiting for the guest to list its devices")
         for _ in _polls(self._request.timeout):
             status = self._status(server)
-            log = guest_probe.since(self._console(server), earlier)
+            log = guest_probe.since(self._client.servers.console_output(server), earlier)
             if boot := guest_probe.read_boot(log):
                 return boot
             if status != "ACTIVE":
@@ -243,27 +238,28 @@ class SelfTest:
         return None
 
     def _status(self, server: str) -> str:
-        return str(self._client.get(f"{_COMPUTE}/servers/{server}")["server"]["status"])
+        return str(self._client.servers.details(server)["status"])
 
     def _describe_failure(self, server: str, status: str) -> str:
         """The Compute API shows a fault only in ERROR, and a failed reboot leaves the server stopped."""
-        fault = self._client.get(f"{_API}/servers/{server}/verdicts")["fault"]
+        fault = self._client.servers.explain(server)["fault"]
         return f"the server is {status}: {fault or 'it has stopped'}"
 
     def _read_devices(self, server: str) -> None:
         result = self.result
-        shown = self._client.get(f"{_API}/servers/{server}")["server"]
+        shown = self._client.servers.show(server)
         self._host = shown["host"]
-        result.warnings += [self._public(each["message"]) for each in shown.get("guest_warnings", ())]
-        result.domain = self._client.get(f"{_API}/servers/{server}/xml")["xml"]
+        result.warnings += [self._public(each["message"]) for each in shown["guest_warnings"]]
+        result.domain = self._client.servers.xml(server)["xml"]
         if not shown["held_as"]:
             raise CliError("the flavor gives the server no device. Name another --flavor")
-        listed = self._client.get(f"{_API}/devices", server=server)["devices"]
+        listed = self._client.devices.list(server=server)
         result.listed = {device["address"]: device for device in listed}
         self._read_hardware(server)
         vgpus = {each["held_as"] for each in shown["vgpus"]}
+        functions = result.hardware["functions"] if result.hardware else {}
         for name in shown["held_as"]:
-            if function := (result.hardware or {}).get("functions", {}).get(name):
+            if function := functions.get(name):
                 is_vgpu = name in vgpus or name != function["address"]
                 bars = {} if is_vgpu else {bar["index"]: bar["size"] for bar in function["bars"] if bar["memory"]}
                 result.given.append(Given(function["address"], function["ids"], bars, is_vgpu))
@@ -277,7 +273,7 @@ class SelfTest:
     def _read_hardware(self, server: str | None) -> None:
         if host := self._host_to_examine():
             with self._reporting("reading the host's devices"):
-                self.result.hardware = self._client.get(f"{_API}/hosts/{segment(host)}/hardware", server=server)
+                self.result.hardware = self._client.hosts.hardware(host, server)
 
     def _examine_host(self) -> None:
         """Run `doctor` after the test, when it also finds AppArmor's denials and a device that did not come back."""
@@ -285,12 +281,12 @@ class SelfTest:
             self._read_hardware(None)
         if host := self._host_to_examine():
             with self._reporting("`doctor`"):
-                self.result.doctor = self._client.get(f"{_API}/hosts/{segment(host)}/doctor")
+                self.result.doctor = self._client.hosts.doctor(host)
             with self._reporting("reading the devices' health"):
                 self._report_faults(host)
 
     def _card_faults(self, host: str | None = None) -> Mapping[tuple[str, str], str]:
-        return self_test.card_faults(self._client.get(f"{_API}/device-health", host=host)["devices"])
+        return self_test.card_faults(self._client.devices.unhealthy(host))
 
     def _report_faults(self, host: str) -> None:
         """A card that failed during the test fails it, even if the host has started the guest with another card."""
@@ -307,10 +303,7 @@ class SelfTest:
             max(self._hosts, key=lambda each: (each["state"] == "up", bool(each["devices"])))["host"]
         )
 
-    # --- requests and their errors ---
-
-    def _post(self, path: str, body: dict[str, Any]) -> Any:
-        return self._client.post(f"{_COMPUTE}{path}", body, version=_VERSION)
+    # --- errors ---
 
     @contextmanager
     def _reporting(self, action: str) -> Iterator[None]:
@@ -327,7 +320,7 @@ class SelfTest:
         """Filter a message of the service, which can name hosts, servers and their owners."""
         if self._hosts and not self._private_names:
             with suppress(CliError):
-                for server in self._client.get(f"{_API}/servers")["servers"]:
+                for server in self._client.servers.list():
                     self._private_names |= {server["name"], server["user"], server["project"]}
         hosts = [*(each["host"] for each in self._hosts), self._host, urlsplit(self._client.base).hostname]
         return public_text(message, filter(None, hosts), filter(None, (*self._private_names, self._client.user)))

@@ -14,7 +14,6 @@ from jetbridge.model.events import HopEvent
 if TYPE_CHECKING:
     from jetbridge.cli.machine.demo.printer import Printer
 
-API = "/accelerator/v2"
 PROFILE = "infer"
 GROUPS = [{"resources:PGPU": "1", "trait:CUSTOM_GPU_PRODUCT_ID_1EB8": "required"}]
 _PAUSE_SECONDS = 0.05
@@ -48,22 +47,22 @@ def run_accelerator_demo(run: DemoRun, printer: Printer) -> AcceleratorResults:
     run.wait_for_hosts({})
     devices = _wait_for_providers(run)
     printer.model("Cyborg", f"the accelerator service owns {len(devices)} GPUs of {devices[0]['hostname']}")
-    results.profile = client.post(f"{API}/device_profiles", [{"name": PROFILE, "groups": GROUPS}])
+    results.profile = client.accelerators.create_profile(PROFILE, GROUPS)
     run.make_flavor_with_specs({"accel:device_profile": PROFILE})
     printer.row("flavor", f"accel:device_profile={PROFILE}")
     printer.row("profile", ", ".join(f"{key}={value}" for key, value in GROUPS[0].items()))
     run.boot()
     results.server = run.results.server
-    (results.arq,) = client.get(f"{API}/accelerator_requests", instance=results.server)["arqs"]
+    (results.arq,) = client.accelerators.requests(results.server)
     results.states = _states(run.results.events)
     info = results.arq["attach_handle_info"]
     address = results.address = f"{info['domain']}:{info['bus']}:{info['device']}.{info['function']}"
-    document = client.get(f"/jetbridge/v1/servers/{results.server}/xml")
+    document = client.servers.xml(results.server)
     results.hostdev = hostdev_of(document["xml"], address)
     printer.row("request", ", then ".join(f"{state} after {after}" for after, state in results.states))
     printer.row("handle", f"{results.arq['attach_handle_type']} {address}, which becomes the <hostdev>'s source")
     run.delete()
-    left = client.get(f"{API}/accelerator_requests")["arqs"]
+    left = client.accelerators.requests()
     if left:
         raise CliError(f"{len(left)} accelerator requests are left after the delete")
     printer.row("after", "the request is gone, and its device is free")
@@ -74,9 +73,9 @@ def _wait_for_providers(run: DemoRun) -> list[Mapping[str, Any]]:
     """Wait until every accelerator has a provider in Placement, and return the devices."""
     deadline = time.monotonic() + READY_SECONDS
     while time.monotonic() < deadline:
-        found = run.client.get(f"{API}/deployables")["deployables"]
+        found = run.client.accelerators.deployables()
         if found and all(each["rp_uuid"] for each in found):
-            return list(run.client.get(f"{API}/devices")["devices"])
+            return list(run.client.accelerators.devices())
         time.sleep(_PAUSE_SECONDS)
     raise CliError("the accelerators were not reported to Placement: see the log in the state folder")
 

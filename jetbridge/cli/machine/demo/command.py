@@ -18,6 +18,7 @@ from jetbridge.cli.machine.demo.printer import Printer
 from jetbridge.cli.machine.up import parse_port
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
+from jetbridge.views.scan import ScannedFunctionView
 
 if TYPE_CHECKING:
     from jetbridge.cli.machine.demo.accelerator import AcceleratorResults
@@ -220,17 +221,20 @@ def _missing_pci_options(run: DemoRun, fleet: Fleet, pools: Mapping[str, Sequenc
         for pool in filter(has_alias, host_pools):
             return {"alias": alias_of_pool(pool)}
     for host in run.results.hosts:
-        functions = run.client.get("/jetbridge/v1/scan", host=host)["functions"]
+        functions = run.client.hosts.scan(host)
         for function in sorted(functions, key=lambda each: (bool(each["warnings"]), not _is_gpu(each))):
             if (suggestion := function["suggestion"]) is not None:
-                return {key: _option_value(suggestion[key]) for key in ("device_spec", "alias")}
+                return {
+                    "device_spec": _option_value(suggestion["device_spec"]),
+                    "alias": _option_value(suggestion["alias"]),
+                }
     raise CliError(
         f"{fleet.path}: its hosts ({_abbreviate_hosts(run.results.hosts)}) have no device that can be passed through: add"
         " `hardware:` to a host (`jetbridge fleet templates` lists the choices)"
     )
 
 
-def _is_gpu(function: Mapping[str, Any]) -> bool:
+def _is_gpu(function: ScannedFunctionView) -> bool:
     return str(function["class_code"]).startswith(("0x03", "0x12"))
 
 

@@ -18,9 +18,10 @@ from jetbridge.pci.parsing import lenient_bool
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import Alias, AliasTable, PciRequest
 from jetbridge.steps.observer import Moment
+from jetbridge.views.devices import DeviceView
+from jetbridge.views.pools import PoolView
+from jetbridge.views.verdicts import VerdictView
 
-COMPUTE = "/compute/v2.1"
-JETBRIDGE_API = "/jetbridge/v1"
 _PAUSE_SECONDS = 0.02
 READY_SECONDS = 30.0
 BUILD_SECONDS = 90.0
@@ -35,8 +36,8 @@ class DemoResults:
     flavor: Mapping[str, Any] = field(default_factory=dict)
     server: str = ""
     host: str = ""
-    device: Mapping[str, Any] = field(default_factory=dict)
-    verdicts: Sequence[Mapping[str, Any]] = ()
+    device: DeviceView = field(init=False, repr=False)  # set by ``inspect_server``
+    verdicts: Sequence[VerdictView] = ()
     statuses: Sequence[str] = ()  # of the device, in the order in which they were seen
     refusal: Mapping[str, Any] | None = None
     domain: str = ""
@@ -103,7 +104,7 @@ class Target:
 
 def pools_by_host(client: Client) -> dict[str, list[Pool]]:
     found: dict[str, list[Pool]] = {}
-    for view in client.get(f"{JETBRIDGE_API}/pools")["pools"]:
+    for view in client.devices.pools():
         pool = Pool(
             vendor_id=view["vendor_id"],
             product_id=view["product_id"],
@@ -153,18 +154,18 @@ class DemoRun:
     client: Client
     events: queue.SimpleQueue[HopEvent]
     results: DemoResults = field(default_factory=DemoResults)
-    _snapshots: list[Sequence[Mapping[str, Any]]] = field(default_factory=list)
+    _snapshots: list[Sequence[DeviceView]] = field(default_factory=list)
 
     def observe(self, step: str, moment: Moment) -> None:
         """Read the devices around a build's claim. Polling would miss a status that lasts for milliseconds."""
         if moment is Moment.RECORDED and step in ("claim", "prepare"):
-            self._snapshots.append(self.client.get(f"{JETBRIDGE_API}/devices")["devices"])
+            self._snapshots.append(self.client.devices.list())
 
     def wait_for_hosts(self, aliases: AliasTable) -> Mapping[str, Sequence[Pool]]:
         """Wait up to ``READY_SECONDS`` until every host is up and in Placement, and return the pools by host."""
         deadline = time.monotonic() + READY_SECONDS
         while True:
-            hosts = self.client.get(f"{JETBRIDGE_API}/hosts")["hosts"]
+            hosts = self.client.hosts.list()
             if (
                 hosts and all(host["state"] == "up" and host["reported"] for host in hosts)
             ) or time.monotonic() > deadline:
@@ -184,24 +185,23 @@ class DemoRun:
 
     def _create_flavor(self, name: str, extra: Mapping[str, str]) -> dict[str, Any]:
         body = {"name": name, "ram": 256, "vcpus": 1, "disk": 0, "id": name}
-        self.client.post(f"{COMPUTE}/flavors", {"flavor": body})
-        self.client.post(f"{COMPUTE}/flavors/{name}/os-extra_specs", {"extra_specs": extra})
+        self.client.flavors.create(body)
+        self.client.flavors.set_extra_specs(name, extra)
         return {**body, "extra_specs": extra}
 
     def _create_server(self, flavor: str, host: str | None = None) -> str:
-        images = self.client.get("/image/v2/images", name="tiny")["images"]
+        images = self.client.images.named("tiny")
         if not images:
             raise CliError("the built-in image tiny is missing")
         body = {"name": flavor, "imageRef": images[0]["id"], "flavorRef": flavor, "networks": "none"}
         if host is not None:
             body["availability_zone"] = f"nova:{host}"
-        # 2.37 is the version from which networks may be "none".
-        return str(self.client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"])
+        return self.client.servers.create(body)
 
-    def _verdicts(self, server: str) -> list[Mapping[str, Any]]:
-        return list(self.client.get(f"{JETBRIDGE_API}/servers/{server}/verdicts")["verdicts"])
+    def _verdicts(self, server: str) -> list[VerdictView]:
+        return self.client.servers.explain(server)["verdicts"]
 
-    def try_boot(self, extra: Mapping[str, str]) -> tuple[str, list[Mapping[str, Any]]]:
+    def try_boot(self, extra: Mapping[str, str]) -> tuple[str, list[VerdictView]]:
         """Create a further server and delete it again. Return the status that it reached, and its filter results."""
         server = self._create_server(self._create_flavor("demo-large", extra)["id"])
         status = next(each["status"] for each in self._watch(server) if each and each["status"] != "BUILD")
@@ -229,7 +229,7 @@ class DemoRun:
     def inspect_server(self) -> None:
         """Record the server's filter results, its host, its device with its statuses, and the ``<hostdev>``."""
         results = self.results
-        devices = self.client.get(f"{JETBRIDGE_API}/devices", server=results.server)["devices"]
+        devices = self.client.devices.list(server=results.server)
         if not devices:
             raise CliError(f"server {results.server} is ACTIVE but owns no device")
         results.device = devices[0]
@@ -237,19 +237,15 @@ class DemoRun:
         seen = [each for snapshot in self._snapshots for each in snapshot if _is_same_device(each, results.device)]
         results.statuses = list(dict.fromkeys(each["status"] for each in (*seen, results.device)))
         results.verdicts = self._verdicts(results.server)
-        document = self.client.get(f"{JETBRIDGE_API}/servers/{results.server}/xml")
+        document = self.client.servers.xml(results.server)
         results.domain = document["domain"]
         results.hostdev = hostdev_of(document["xml"], results.device["address"])
         results.events += self._take_events()
 
-    def pools(self) -> Sequence[Mapping[str, Any]]:
-        found: Sequence[Mapping[str, Any]] = self.client.get(f"{JETBRIDGE_API}/pools")["pools"]
-        return found
-
-    def count_free(self, pools: Sequence[Mapping[str, Any]], host: str | None = None) -> int:
+    def count_free(self, pools: Sequence[PoolView], host: str | None = None) -> int:
         """Count the free devices of the demo's kind on a host, by default on the demo's."""
-        kind = (self.results.device[key] for key in ("vendor_id", "product_id", "dev_type"))
-        wanted = (host or self.results.host, *kind)
+        device = self.results.device
+        wanted = (host or self.results.host, device["vendor_id"], device["product_id"], device["dev_type"])
         return sum(
             pool["count"]
             for pool in pools
@@ -262,7 +258,7 @@ class DemoRun:
         self.results.events += self._take_events()
 
     def _delete(self, server: str) -> None:
-        self.client.send("DELETE", f"{COMPUTE}/servers/{server}", {})
+        self.client.servers.delete(server)
         for found in self._watch(server):
             if found is None:
                 return
@@ -273,7 +269,7 @@ class DemoRun:
         """Poll the server, yielding None once it is gone. Raises ``CliError`` after ``BUILD_SECONDS``."""
         deadline = time.monotonic() + BUILD_SECONDS
         while time.monotonic() < deadline:
-            yield self.client.get_or_none(f"{COMPUTE}/servers/{server}", "server")
+            yield self.client.servers.details_or_none(server)
             time.sleep(_PAUSE_SECONDS)
         raise CliError(f"timed out waiting for server {server} after {BUILD_SECONDS:.0f} s")
 
@@ -288,7 +284,7 @@ class DemoRun:
         return sorted(received, key=lambda event: event.at)
 
 
-def _is_same_device(one: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
+def _is_same_device(one: DeviceView, other: DeviceView) -> bool:
     return (one["host"], one["address"]) == (other["host"], other["address"])
 
 

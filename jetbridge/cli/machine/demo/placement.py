@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from jetbridge.cli.machine.demo.passthrough import JETBRIDGE_API, DemoRun
+from jetbridge.cli.machine.demo.passthrough import DemoRun
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.placement.client import PlacementClient
 
@@ -43,7 +43,7 @@ def boot_with_placement(
 
     Raises ``CliError`` if Placement's data is not as expected.
     """
-    (root,) = [each["uuid"] for each in run.client.get(f"{JETBRIDGE_API}/hosts")["hosts"] if each["host"] == host]
+    (root,) = [each["uuid"] for each in run.client.hosts.list() if each["host"] == host]
     children = {each.uuid: each for each in placement.in_tree(root) if each.uuid != root}
     before = {uuid: placement.provider_allocations(uuid) for uuid in children}
     print_row(
@@ -53,9 +53,7 @@ def boot_with_placement(
     run.inspect_server()
     server, address = run.results.server, run.results.device["address"]
     (provider_uuid,) = [
-        each["rp_uuid"]
-        for each in run.client.get(f"{JETBRIDGE_API}/devices", server=server)["devices"]
-        if each["address"] == address
+        each["rp_uuid"] for each in run.client.devices.list(server=server) if each["address"] == address
     ]
     if provider_uuid not in children:
         raise CliError(f"device {address} has no provider in Placement")

@@ -19,7 +19,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from jetbridge.api.app import create_app
 from jetbridge.cli.machine.demo.fleet_options import with_options
 from jetbridge.cli.machine.demo.load import store_example_day, training
-from jetbridge.cli.machine.demo.passthrough import BUILD_SECONDS, COMPUTE, JETBRIDGE_API
+from jetbridge.cli.machine.demo.passthrough import BUILD_SECONDS
 from jetbridge.cli.machine.demo.placement import PCI_IN_PLACEMENT_OPTIONS
 from jetbridge.cli.machine.stop_signal import StopSignal
 from jetbridge.cli.shared.failures import CliError
@@ -33,7 +33,6 @@ from jetbridge.service.allinone import AllInOne
 from jetbridge.service.http import HttpServer
 
 FLEET = Path(__file__).with_name("served-fleet.yaml")
-BLOCK_STORAGE = "/volume/v3"
 ALIAS = "pci_passthrough:alias"
 KEY = "example"
 MEMBER = Principal("member", "member", "research", "research", frozenset({"member", "reader"}))
@@ -94,14 +93,14 @@ def example_cloud(folder: Path, port: int = 0) -> Iterator[tuple[str, str]]:
     """
     fleet = load_fleet(FLEET)
     with _running(fleet, folder, port) as (client, _):
-        client.post("/accelerator/v2/device_profiles", [{"name": "v100", "groups": [{"resources:PGPU": "1"}]}])
+        client.accelerators.create_profile("v100", [{"resources:PGPU": "1"}])
         _boot(client, BY_ALIAS)
     with (
         _running(with_options(fleet, PCI_IN_PLACEMENT_OPTIONS), folder, port) as (client, service),
         _as_member(service) as member,
     ):
         _wait(
-            lambda: all(each["rp_uuid"] for each in client.get(f"{JETBRIDGE_API}/devices")["devices"]),
+            lambda: all(each["rp_uuid"] for each in client.devices.list()),
             "the PCI providers",
         )
         servers = {example.server: _boot(client, example) for example in WITH_PLACEMENT}
@@ -118,7 +117,7 @@ def _running(fleet: Fleet, folder: Path, port: int) -> Iterator[tuple[Client, Al
     url = service.start()
     try:
         with closing(Client(url)) as client:
-            _wait(lambda: all(host["reported"] for host in client.get(f"{JETBRIDGE_API}/hosts")["hosts"]), "the hosts")
+            _wait(lambda: all(host["reported"] for host in client.hosts.list()), "the hosts")
             yield client, service
     finally:
         service.stop()
@@ -138,9 +137,9 @@ def _as_member(service: AllInOne) -> Iterator[Client]:
 
 
 def _take_turns(client: Client, member: Client) -> None:
-    client.post(f"{JETBRIDGE_API}/flavor-proposals", None)
-    rules = client.send("PATCH", f"{JETBRIDGE_API}/flavors/{GENERATED}/rules", {}, {"time_limit": "8h", "wait": "7d"})
-    member.post(f"{COMPUTE}/os-keypairs", {"keypair": {"name": KEY, "public_key": _example_key()}})
+    client.flavors.generate()
+    rules = client.flavors.set_rules(GENERATED, {"time_limit": "8h", "wait": "7d"})
+    member.keypairs.create(KEY, _example_key())
     for example in TAKING_TURNS:
         _boot(member, replace(example, flavor=rules["flavor"]["id"]), key_name=KEY)
 
@@ -153,25 +152,24 @@ def _example_key() -> str:
 
 def _boot(client: Client, example: Example, **more: str) -> str:
     """Create the example's server, wait until it has been built or is in the queue, and return its ID."""
-    if client.get_or_none(f"{COMPUTE}/flavors/{example.flavor}", "flavor") is None:
+    if example.extra_specs is not None:
         sizes = {"vcpus": example.vcpus, "ram": example.vcpus * 4096, "disk": 20}
-        client.post(f"{COMPUTE}/flavors", {"flavor": {"id": example.flavor, "name": example.flavor, **sizes}})
-        client.post(f"{COMPUTE}/flavors/{example.flavor}/os-extra_specs", {"extra_specs": example.extra_specs})
+        client.flavors.create({"id": example.flavor, "name": example.flavor, **sizes})
+        client.flavors.set_extra_specs(example.flavor, example.extra_specs)
     body = {
         "name": example.server,
         "description": f"Example of {example.shows}",
         "flavorRef": example.flavor,
-        "imageRef": client.get("/image/v2/images", name="tiny")["images"][0]["id"],
+        "imageRef": client.images.named("tiny")[0]["id"],
         "networks": "auto",
         **more,
     }
-    uuid: str = client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
-    path = f"{COMPUTE}/servers/{uuid}"
+    uuid = client.servers.create(body)
     if example.status == "BUILD":
-        _wait(lambda: bool(client.get(f"{JETBRIDGE_API}/queue")["queue"]), f"server {example.server} to join the queue")
+        _wait(lambda: bool(client.queue.list()), f"server {example.server} to join the queue")
     else:
-        _wait(lambda: client.get(path)["server"]["status"] != "BUILD", f"server {example.server}")
-    server = client.get(path)["server"]
+        _wait(lambda: client.servers.details(uuid)["status"] != "BUILD", f"server {example.server}")
+    server = client.servers.details(uuid)
     if server["status"] != example.status:
         reason = server.get("fault", {}).get("message", "no fault was recorded")
         raise CliError(f"server {example.server} is {server['status']} instead of {example.status}: {reason}")
@@ -180,26 +178,25 @@ def _boot(client: Client, example: Example, **more: str) -> str:
 
 
 def _attach_volume(client: Client, server: str) -> None:
-    volume = client.post(f"{BLOCK_STORAGE}/volumes", {"volume": {"name": "results", "size": 10}})["volume"]["id"]
-    path = f"{BLOCK_STORAGE}/volumes/{volume}"
-    _wait(lambda: client.get(path)["volume"]["status"] == "available", "the volume")
-    client.post(f"{COMPUTE}/servers/{server}/os-volume_attachments", {"volumeAttachment": {"volumeId": volume}})
-    _wait(lambda: client.get(path)["volume"]["status"] == "in-use", "the volume's attachment")
+    volume = client.volumes.create("results", 10)["id"]
+    _wait(lambda: client.volumes.show(volume)["status"] == "available", "the volume")
+    client.servers.attach_volume(server, volume)
+    _wait(lambda: client.volumes.show(volume)["status"] == "in-use", "the volume's attachment")
     _announce("results", "in-use", "a volume of the server training")
 
 
 def _reserve(client: Client, flavor: str) -> None:
     start = (datetime.now(UTC) + timedelta(days=1)).strftime("%Y-%m-%dT%H:00Z")
-    body = {"name": "workshop", "flavor": flavor, "count": 4, "start": start, "duration": "8h"}
-    granted = client.post(f"{JETBRIDGE_API}/reservations", {"reservation": body})["reservation"]
-    _announce("workshop", granted["status"], f"a reservation of four {flavor} servers for tomorrow")
+    granted = client.reservations.create(name="workshop", flavor=flavor, count=4, start=start, duration="8h")
+    _announce("workshop", granted["reservation"]["status"], f"a reservation of four {flavor} servers for tomorrow")
 
 
 def _example_load(client: Client, service: AllInOne, server: str) -> AbstractContextManager[None]:
-    shown = client.get(f"{JETBRIDGE_API}/servers/{server}")["server"]
+    shown = client.servers.show(server)
     service.database.write(partial(store_example_day, server))
     _announce("load", "simulated", f"a day of GPU, CPU, disk and network load of the server {TRAINING.server}")
     assert service.agents is not None
+    assert shown["host"] is not None
     return training(service.agents[shown["host"]], shown["domain"], TRAINING.vcpus)
 
 

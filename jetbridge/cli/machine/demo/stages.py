@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from jetbridge.cli.machine.demo.passthrough import DemoResults, DemoRun
 from jetbridge.cli.machine.demo.printer import Printer
@@ -11,6 +10,8 @@ from jetbridge.cli.shared.failures import CliError
 from jetbridge.journey.spans import CLIENT
 from jetbridge.pci.request import Alias
 from jetbridge.reasons import counted, some
+from jetbridge.views.pools import PoolView
+from jetbridge.views.verdicts import VerdictView
 
 _MEANINGS = {
     "available": "the scheduler counted it, and reserved nothing",
@@ -21,7 +22,7 @@ _MEANINGS = {
 
 def show_stages(run: DemoRun, alias: Alias, printer: Printer) -> DemoResults:
     """Boot and delete a server with one device of ``alias``. Raises ``CliError`` if a stage has the wrong result."""
-    results, before = run.results, run.pools()
+    results, before = run.results, run.client.devices.pools()
     free = sum(pool["count"] for pool in before)
     printer.model("Alias passthrough", f"{counted(free, 'free device')} on {some(results.hosts)}")
     run.make_flavor(alias)
@@ -29,7 +30,7 @@ def show_stages(run: DemoRun, alias: Alias, printer: Printer) -> DemoResults:
     request_id = next(each.request_id for each in results.events if each.source == CLIENT)
     messages = [each for each in results.events if each.request_id == request_id]
     run.inspect_server()
-    results.free_before, results.free_during = run.count_free(before), run.count_free(run.pools())
+    results.free_before, results.free_during = run.count_free(before), run.count_free(run.client.devices.pools())
     _require_free(results.free_before - 1, results.free_during, "taken")
 
     printer.chapter("The request", "the API turns the flavor's alias into a PCI request")
@@ -54,13 +55,13 @@ def show_stages(run: DemoRun, alias: Alias, printer: Printer) -> DemoResults:
     _show_refusal(run, alias, before, printer)
 
     run.delete()
-    results.free_after = run.count_free(run.pools())
+    results.free_after = run.count_free(run.client.devices.pools())
     _require_free(results.free_before, results.free_after, "given back")
     printer.chapter("The delete", f"the device is back: {results.free_after} free on {results.host}")
     return results
 
 
-def _show_refusal(run: DemoRun, alias: Alias, pools: Sequence[Mapping[str, Any]], printer: Printer) -> None:
+def _show_refusal(run: DemoRun, alias: Alias, pools: Sequence[PoolView], printer: Printer) -> None:
     """Ask for all such devices of the best-equipped host, and one more."""
     count = max(run.count_free(pools, host) for host in run.results.hosts) + 1
     extra_spec = f"{alias.name}:{count}"
@@ -71,9 +72,9 @@ def _show_refusal(run: DemoRun, alias: Alias, pools: Sequence[Mapping[str, Any]]
         _print_verdicts(printer, verdicts)
 
 
-def _print_verdicts(printer: Printer, verdicts: Sequence[Mapping[str, Any]]) -> None:
+def _print_verdicts(printer: Printer, verdicts: Sequence[VerdictView]) -> None:
     for verdict in sorted(verdicts, key=lambda each: each["passed"]):
-        hosts = some(verdict["hosts"])
+        hosts = some(verdict["hosts"] or ())
         if verdict["passed"]:
             printer.row("passed", ": ".join(filter(None, [hosts, verdict["text"]])), "green")
         else:

@@ -6,33 +6,34 @@ import time
 from collections.abc import Mapping
 from typing import Any
 
-from jetbridge.cli.machine.demo.passthrough import BUILD_SECONDS, COMPUTE, JETBRIDGE_API, READY_SECONDS, DemoRun
+from jetbridge.cli.machine.demo.passthrough import BUILD_SECONDS, READY_SECONDS, DemoRun
 from jetbridge.cli.shared.failures import CliError
+from jetbridge.views.vgpus import VgpuTypeView, VgpuView
 
 _PAUSE_SECONDS = 0.05
 
 
-def free_vgpu_type(run: DemoRun) -> Mapping[str, Any] | None:
+def free_vgpu_type(run: DemoRun) -> VgpuTypeView | None:
     """Return a vGPU type with free capacity on some card, if any."""
-    types = run.client.get(f"{JETBRIDGE_API}/vgpus/types")["types"]
+    types = run.client.vgpus.types()
     return next((each for each in types if each["total"] and each["used"] < each["total"]), None)
 
 
-def boot_and_delete(run: DemoRun, kind: Mapping[str, Any]) -> dict[str, Any]:
+def boot_and_delete(run: DemoRun, kind: VgpuTypeView) -> dict[str, Any]:
     """Boot and delete a server with one vGPU of this type. Return the vGPU and its XML. Raises ``CliError``."""
     flavor = {"name": "demo-vgpu", "ram": 256, "vcpus": 1, "disk": 0, "id": "demo-vgpu"}
-    run.client.post(f"{COMPUTE}/flavors", {"flavor": flavor})
+    run.client.flavors.create(flavor)
     extra_specs = {f"resources:{kind['resource_class']}": "1"}
-    run.client.post(f"{COMPUTE}/flavors/demo-vgpu/os-extra_specs", {"extra_specs": extra_specs})
+    run.client.flavors.set_extra_specs("demo-vgpu", extra_specs)
     server = _boot(run, kind["host"])
-    rows = [row for row in run.client.get(f"{JETBRIDGE_API}/vgpus")["vgpus"] if row["instance_uuid"] == server]
+    rows = [row for row in run.client.vgpus.list() if row["instance_uuid"] == server]
     if not rows:
         raise CliError(f"server {server} is ACTIVE but has no vGPU")
-    xml = run.client.get(f"{JETBRIDGE_API}/servers/{server}/xml")["xml"]
+    xml = run.client.servers.xml(server)["xml"]
     found = {"wish": extra_specs, "vgpu": rows[0], "hostdev": _hostdev(xml, rows[0])}
-    run.client.send("DELETE", f"{COMPUTE}/servers/{server}", {})
+    run.client.servers.delete(server)
     _wait_for_status(run, server, None)
-    left = [row for row in run.client.get(f"{JETBRIDGE_API}/vgpus")["vgpus"] if row["instance_uuid"] == server]
+    left = [row for row in run.client.vgpus.list() if row["instance_uuid"] == server]
     if left:
         raise CliError(f"the vGPU {left[0]['uuid']} was not freed")
     return found
@@ -40,7 +41,7 @@ def boot_and_delete(run: DemoRun, kind: Mapping[str, Any]) -> dict[str, Any]:
 
 def _boot(run: DemoRun, host: str) -> str:
     """Boot the server, with retries: its card may be discovered but not yet in Placement."""
-    images = run.client.get("/image/v2/images", name="tiny")["images"]
+    images = run.client.images.named("tiny")
     body = {
         "name": "demo-vgpu",
         "imageRef": images[0]["id"],
@@ -50,14 +51,14 @@ def _boot(run: DemoRun, host: str) -> str:
     }
     deadline = time.monotonic() + READY_SECONDS
     while True:
-        created: str = run.client.post(f"{COMPUTE}/servers", {"server": body}, version="2.37")["server"]["id"]
+        created = run.client.servers.create(body)
         server = _wait_for_status(run, created, "ACTIVE")
         if server is not None and server["status"] == "ACTIVE":
             return created
         if time.monotonic() > deadline:
             fault = (server or {}).get("fault", {}).get("message", "no reason was given")
             raise CliError(f"the server with a vGPU went to ERROR: {fault}")
-        run.client.send("DELETE", f"{COMPUTE}/servers/{created}", {})
+        run.client.servers.delete(created)
         _wait_for_status(run, created, None)
 
 
@@ -65,14 +66,14 @@ def _wait_for_status(run: DemoRun, server: str, wanted: str | None) -> Mapping[s
     """Wait until the server has the status ``wanted`` or ERROR, and return it. Return None once it is gone."""
     deadline = time.monotonic() + BUILD_SECONDS
     while time.monotonic() < deadline:
-        found: Mapping[str, Any] | None = run.client.get_or_none(f"{COMPUTE}/servers/{server}", "server")
+        found = run.client.servers.details_or_none(server)
         if found is None or (wanted is not None and found["status"] in (wanted, "ERROR")):
             return found
         time.sleep(_PAUSE_SECONDS)
     raise CliError(f"timed out waiting for server {server} after {BUILD_SECONDS:.0f} s")
 
 
-def _hostdev(xml: str, vgpu: Mapping[str, Any]) -> str:
+def _hostdev(xml: str, vgpu: VgpuView) -> str:
     """Return the vGPU's ``<hostdev>``: by UUID for an mdev, and the first one for a VF."""
     from lxml import etree
 
