@@ -9,8 +9,8 @@ from contextlib import suppress
 from jetbridge.errors import DomainNotFound, HypervisorError, NotSupported
 from jetbridge.findings import ERROR, INFO, WARNING, Finding
 from jetbridge.model import refused_destinations
-from jetbridge.model.host_network import BRIDGE, NetworkProblem
-from jetbridge.model.network_problems import CUTTING_OFF, ProbeStep
+from jetbridge.model.host_network import NetworkProblem
+from jetbridge.model.network_problems import CUTTING_OFF
 from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.reasons import some
 from jetbridge.virt.bad_items import log_bad_item
@@ -20,11 +20,6 @@ from jetbridge.virt.xml import parse_xml
 
 _SEVERITIES = {"network.default-route": INFO, "network.endpoint": INFO} | dict.fromkeys(CUTTING_OFF, ERROR)
 _NEUTRON_TAP_PREFIX = "tap"
-_INPUT_FIX = f"look for a rule that drops input from {BRIDGE}, in `iptables -S INPUT` and `nft list ruleset`"
-_PROBE_FIXES = {
-    "forwarding": "look for a rule that drops it, in `iptables -S FORWARD` and `nft list ruleset`",
-    "other hosts": "check the firewalls and the MTU of the links between the hosts, and [wireguard]address",
-}
 
 
 def network_problems(connection: HypervisorConnection) -> tuple[NetworkProblem, ...]:
@@ -71,16 +66,6 @@ def own_refusal_findings(host: str) -> list[Finding]:
         return [refused_destinations.finding(host, each, each.project_id) for each in Keeper().refusals()]
     except HypervisorError:  # network.rules names missing tables
         return []
-
-
-def probe_findings(host: str, steps: Iterable[ProbeStep], known: Iterable[str] = ()) -> Iterator[Finding]:
-    """``known`` has the codes of the host's other findings."""
-    first = some({code for code in known if code in CUTTING_OFF})
-    for step in steps:
-        if not step.passed:
-            cause = f"the step {step.name} fails: {step.result}"
-            fix = f"mend {first} first, and probe again" if first else _PROBE_FIXES.get(step.name, _INPUT_FIX)
-            yield Finding("network.probe", ERROR, host, cause, fix)
 
 
 def sync_findings(host: str, problem: str | None) -> Iterator[Finding]:

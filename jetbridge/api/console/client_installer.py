@@ -48,6 +48,7 @@ def install(python: Path, wheel_name: str, wheel_base64: str) -> None:
         wheel = Path(folder, wheel_name)
         wheel.write_bytes(base64.b64decode(wheel_base64))
         options = ["--quiet", "--disable-pip-version-check", "--no-warn-script-location", "--only-binary=:all:"]
+        options.append("--no-compile")  # a client uses few of the modules, and Python compiles those at their first use
         if subprocess.run([python, "-I", "-m", "pip", "install", *options, wheel]).returncode:
             sys.exit("error: pip could not install the client's libraries. Check that it reaches its index, and retry")
 

@@ -103,7 +103,7 @@ def doctor(
         result = client.hosts.doctor(host)
         steps = [ProbeStep(**each) for each in client.hosts.probe_network(host)] if probe_network else []
     if steps:
-        from jetbridge.diagnose.networks import probe_findings
+        from jetbridge.diagnose.network_probe import probe_findings
 
         result["checks"] |= {f"Probe {step.name}": step.result for step in steps}
         known = [each["code"] for each in result["findings"]]
