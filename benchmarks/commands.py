@@ -1,6 +1,7 @@
-"""Compares the CPU time of `jetbridge servers` and of tab completions with that of an earlier commit.
+"""Compares the CPU time of short commands with that of an earlier commit, and of `openstack server list`.
 
-Each commit's command asks its own service, which has 20 servers. The runs alternate. ratio is ours divided by the earlier one.
+Each commit's command asks its own service, which has 20 servers, and finds it in a clouds.yaml. The runs alternate.
+ratio is ours divided by the other.
 """
 
 from __future__ import annotations
@@ -12,6 +13,7 @@ import statistics
 import subprocess
 import sys
 import tempfile
+from collections import defaultdict
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -21,6 +23,7 @@ from tests.system.released_agents import unpack
 
 SERVERS = 20
 PROGRAM = [sys.executable, "-c", "from jetbridge.cli.main import main; main()"]
+OPENSTACK = [str(Path(sys.executable).with_name("openstack")), "server", "list"]
 
 
 def completing(line: str) -> dict[str, str]:
@@ -28,20 +31,22 @@ def completing(line: str) -> dict[str, str]:
 
 
 CASES: dict[str, tuple[list[str], dict[str, str]]] = {
+    "list": (["list"], {}),
     "servers": (["servers"], {}),
     "complete_server": ([], completing("jetbridge explain ")),
     "complete_command": ([], completing("jetbridge se")),
 }
 
 
-def cpu_of(words: list[str], variables: dict[str, str], source: Path, url: str) -> float:
+def cpu_of(words: list[str], variables: dict[str, str], source: Path, clouds: Path) -> float:
     """Run a command, and return its CPU seconds. It uses cached bytecode, like an installed one."""
-    environment = {**os.environ, **variables, "JETBRIDGE_URL": url, "PYTHONDONTWRITEBYTECODE": ""}
+    cloud = {"OS_CLIENT_CONFIG_FILE": str(clouds), "OS_CLOUD": "jetbridge"}
+    environment = {**os.environ, **variables, **cloud, "PYTHONPATH": str(source), "PYTHONDONTWRITEBYTECODE": ""}
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    done = subprocess.run([*PROGRAM, *words], cwd=source, env=environment, capture_output=True, text=True)
+    done = subprocess.run(words, cwd=source, env=environment, capture_output=True, text=True)
     after = resource.getrusage(resource.RUSAGE_CHILDREN)
     if done.returncode or not done.stdout.strip():
-        raise SystemExit(f"{words or variables} gave no result in {source}: {done.stderr}")
+        raise SystemExit(f"{words} {variables} gave no result in {source}: {done.stderr}")
     return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
 
@@ -55,28 +60,30 @@ def boot_servers(url: str) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--commit", default="2b609669")
+    parser.add_argument("--commit", default="b252bbcb")
     parser.add_argument("--runs", type=int, default=15)
     options = parser.parse_args()
     figures = {}
     with tempfile.TemporaryDirectory() as folder, ExitStack() as services:
         sources = {"earlier": unpack(options.commit, Path(folder)), "ours": HERE}
-        urls = {
-            name: services.enter_context(all_in_one(3, "alias", source=source)).url for name, source in sources.items()
-        }
-        for url in urls.values():
-            boot_servers(url)
+        clouds = {name: Path(folder, name, "state/clouds.yaml") for name in sources}
+        for name, source in sources.items():
+            boot_servers(services.enter_context(all_in_one(3, "alias", kept=Path(folder, name), source=source)).url)
         for case, (words, variables) in CASES.items():
-            taken: dict[str, list[float]] = {name: [] for name in sources}
+            taken: dict[str, list[float]] = defaultdict(list)
             for _ in range(1 + options.runs):
                 for name, source in sources.items():
-                    taken[name].append(cpu_of(words, variables, source, urls[name]))
-            earlier, ours = (statistics.median(each[1:]) for each in taken.values())  # the first run compiles
-            figures[case] = {
-                "earlier_s": round(earlier, 3),
-                "ours_s": round(ours, 3),
-                "ratio": round(ours / earlier, 2),
-            }
+                    taken[name].append(cpu_of([*PROGRAM, *words], variables, source, clouds[name]))
+                if case == "list":
+                    taken["openstack"].append(cpu_of(OPENSTACK, {}, HERE, clouds["ours"]))
+            medians = {name: statistics.median(each[1:]) for name, each in taken.items()}  # the first run compiles
+            ours = medians.pop("ours")
+            for name, other in medians.items():
+                figures[case if name == "earlier" else f"{case}_beside_{name}"] = {
+                    f"{name}_s": round(other, 3),
+                    "ours_s": round(ours, 3),
+                    "ratio": round(ours / other, 3),
+                }
     report(figures)
 
 

@@ -15,7 +15,6 @@ from jetbridge.cli import slips
 from jetbridge.cli.commands import HELP_OPTIONS, LazyCommands
 from jetbridge.cli.overview import print_overview
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
-from jetbridge.errors import JetbridgeError
 
 INTERRUPTED = 130
 
@@ -110,8 +109,6 @@ def run(arguments: list[str]) -> int:
         from jetbridge.cli.shared.sentences import text_of
 
         return _fail(text_of(error), error.code)
-    except JetbridgeError as error:
-        return _fail(error.message, NOT_FOUND if error.http_status == 404 else FAILURE)
     except KeyboardInterrupt:
         return INTERRUPTED
     except BrokenPipeError:
@@ -119,7 +116,7 @@ def run(arguments: list[str]) -> int:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return FAILURE
     except Exception as error:  # noqa: BLE001  print a message instead of a traceback
-        return _unexpected_error(error)
+        return _other_error(error)
     return code if isinstance(code, int) else 0
 
 
@@ -131,7 +128,11 @@ def _is_text(argument: str) -> bool:
     return True
 
 
-def _unexpected_error(error: Exception) -> int:
+def _other_error(error: Exception) -> int:
+    from jetbridge.errors import JetbridgeError
+
+    if isinstance(error, JetbridgeError):
+        return _fail(error.message, NOT_FOUND if error.http_status == 404 else FAILURE)
     message = getattr(error, "format_message", None)
     if message is not None:  # a usage error from the parser
         context: Any = getattr(error, "ctx", None)

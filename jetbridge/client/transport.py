@@ -1,4 +1,4 @@
-"""Sends the command line's HTTP requests.
+"""Sends the client's HTTP requests.
 
 It uses httpcore without httpx, whose import would take a third of a short command's time.
 """
@@ -6,17 +6,19 @@ It uses httpcore without httpx, whose import would take a third of a short comma
 from __future__ import annotations
 
 import base64
-import http.client
 import json
 import ssl
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import SplitResult, quote, unquote, urlencode, urlsplit
 
 import httpcore
 
 from jetbridge.client.proxies import proxy_for
+
+if TYPE_CHECKING:
+    from http.client import HTTPResponse
 
 ERRORS = (httpcore.NetworkError, httpcore.ProtocolError, httpcore.ProxyError, httpcore.TimeoutException)
 """The ways in which a request or a download can break off."""
@@ -77,6 +79,8 @@ class Transport:
 
         httpcore takes a socket's data in pieces of 64 KiB, and copies each three times, so it is used only for a proxy.
         """
+        import http.client  # slow to import, and few commands download
+
         if self._proxy:
             with self._stream("GET", path, {}, None, seconds) as proxied:
                 error = b"" if proxied.status == 200 else proxied.read()
@@ -128,7 +132,7 @@ def _headers_of(reply: httpcore.Response) -> dict[str, str]:
     return {name.decode("latin-1").lower(): value.decode("latin-1") for name, value in reply.headers}
 
 
-def _body(reply: http.client.HTTPResponse) -> Iterator[bytes]:
+def _body(reply: HTTPResponse) -> Iterator[bytes]:
     with _as_read_error():
         while chunk := reply.read(_CHUNK):
             yield chunk
@@ -138,6 +142,8 @@ def _body(reply: http.client.HTTPResponse) -> Iterator[bytes]:
 
 @contextmanager
 def _as_read_error() -> Iterator[None]:
+    import http.client
+
     try:
         yield
     except (OSError, http.client.HTTPException) as error:
