@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from jetbridge.model import login_name
 from jetbridge.model.cuda import Generation
 from jetbridge.model.firmware import is_copy_of_a_disk
 from jetbridge.model.image import Image, Visibility
 from jetbridge.model.prepared_image import Prepared, family_of, generation, is_nvidia
+from jetbridge.views.capacity import FlavorCapacity
 
 _GIB = 1 << 30
 
@@ -31,7 +31,7 @@ def prepared_among(images: Sequence[Image]) -> dict[str, Prepared]:
     }
 
 
-def suits(prepared: Prepared, image: Image, flavor: Mapping[str, Any]) -> bool:
+def suits(prepared: Prepared, image: Image, flavor: FlavorCapacity) -> bool:
     """Return whether the image fits a flavor of ``/capacity``, and has the driver for each GPU that it may get."""
     needed_bytes = max(image.min_disk * _GIB, image.virtual_size or 0)
     has_space = not flavor["disk_gb"] or flavor["disk_gb"] * _GIB >= needed_bytes

@@ -10,11 +10,14 @@ import shlex
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from jetbridge.errors import Invalid
+from jetbridge.views.capacity import FlavorCapacity
+from jetbridge.views.launch import LaunchFlavor, LaunchImage, LaunchNetwork
 
-Row = Mapping[str, Any]
+Row = TypeVar("Row", LaunchFlavor, LaunchImage, LaunchNetwork)
+FlavorRow = TypeVar("FlavorRow", bound=FlavorCapacity)
 
 DEFAULT_TAG = "default"
 """Marks the image that a launch takes if there are several."""
@@ -46,7 +49,7 @@ class GpuRequest(NamedTuple):
         return cls(text)
 
 
-def option_for(flavor: Row, flavors: Sequence[Row]) -> str:
+def option_for(flavor: FlavorCapacity, flavors: Sequence[FlavorCapacity]) -> str:
     """Return the option that chooses this flavor: by its GPUs if that is enough, and else by its name."""
     if flavor["gpus"]:
         with suppress(NoChoice):
@@ -55,7 +58,7 @@ def option_for(flavor: Row, flavors: Sequence[Row]) -> str:
     return f"--flavor {shlex.quote(flavor['name'])}"
 
 
-def choose_flavor(flavors: Sequence[Row], wanted: GpuRequest | None = None) -> Row:
+def choose_flavor(flavors: Sequence[FlavorRow], wanted: GpuRequest | None = None) -> FlavorRow:
     model, number = wanted or GpuRequest()
     usable = [each for each in flavors if each["limited_by"] != "flavor"]
     if not usable:
@@ -79,7 +82,7 @@ def choose_flavor(flavors: Sequence[Row], wanted: GpuRequest | None = None) -> R
     return min(matching, key=lambda each: (_count(each), _preference(each)))
 
 
-def choose_image(images: Sequence[Row], flavor: Row | None = None) -> Row:
+def choose_image(images: Sequence[LaunchImage], flavor: LaunchFlavor | None = None) -> LaunchImage:
     """Choose among the operating systems, and prefer a prepared copy that suits the flavor's GPUs.
 
     The built-in test image counts only if there is no other. ``images`` begins with the newest.
@@ -89,7 +92,7 @@ def choose_image(images: Sequence[Row], flavor: Row | None = None) -> Row:
     prepared = [each for each in systems if each.get("prepared")]
     suitable = [each for each in prepared if flavor and each["id"] in flavor.get("prepared_images", ())]
     bases = _tagged(offered) or [each for each in systems if not each["snapshot"]]
-    newest_copies = {each["prepared"]["base"]: each for each in reversed(suitable)}
+    newest_copies = {each["prepared"]["base"]: each for each in reversed(suitable) if each["prepared"]}
     copies = [newest_copies[each["id"]] for each in bases if each["id"] in newest_copies]
     candidates = copies or bases or list(newest_copies.values()) or prepared or systems or offered
     if not candidates:
@@ -99,16 +102,17 @@ def choose_image(images: Sequence[Row], flavor: Row | None = None) -> Row:
     return candidates[0]
 
 
-def _tagged(images: Sequence[Row]) -> list[Row]:
+def _tagged(images: Sequence[LaunchImage]) -> list[LaunchImage]:
     """The tag of a prepared image counts for its base, which serves the GPUs that it does not suit."""
     by_id, tagged = {each["id"]: each for each in images}, {}
     for image in (each for each in images if DEFAULT_TAG in each["tags"]):
-        meant = by_id.get(image["prepared"]["base"], image) if image.get("prepared") else image
+        prepared = image.get("prepared")
+        meant = by_id.get(prepared["base"], image) if prepared else image
         tagged[meant["id"]] = meant
     return list(tagged.values())
 
 
-def choose_network(networks: Sequence[Row]) -> Row | None:
+def choose_network(networks: Sequence[LaunchNetwork]) -> LaunchNetwork | None:
     """Return None if there is no network."""
     routed = [each for each in networks if each["routed"]]
     candidates = routed or [each for each in networks if each["name"] == "default"] or networks
@@ -129,7 +133,7 @@ def named(rows: Sequence[Row], key: str, noun: str) -> Row:
     return found[0]
 
 
-def size_of(flavor: Row) -> str:
+def size_of(flavor: FlavorCapacity) -> str:
     """Describe a flavor, as in "1 x Tesla T4, 12 CPUs, 51 GiB of memory, 100 GiB of disk"."""
     parts = [f"{count} x {model}" for model, count in flavor["models"].items()]
     parts.append("1 CPU" if flavor["vcpus"] == 1 else f"{flavor['vcpus']} CPUs")
@@ -139,14 +143,14 @@ def size_of(flavor: Row) -> str:
     return ", ".join(parts)
 
 
-def _preference(flavor: Row) -> tuple[Any, ...]:
+def _preference(flavor: FlavorCapacity) -> tuple[Any, ...]:
     """Generated flavors release on stop, so they come before smaller ones that an admin made for a test."""
     size = flavor["vcpus"], flavor["memory_mb"], flavor["disk_gb"]
     other_devices = sum(flavor["models"].values()) - _count(flavor)
     return flavor["preemptible"], other_devices, not flavor["fits"], not flavor["releases_on_stop"], size
 
 
-def _only_size(flavors: Sequence[Row]) -> Row:
+def _only_size(flavors: Sequence[FlavorRow]) -> FlavorRow:
     if not flavors:
         raise NoChoice(
             "every flavor has a GPU. Ask an admin for one without, or start a stopped server with"
@@ -159,7 +163,7 @@ def _only_size(flavors: Sequence[Row]) -> Row:
     return flavors[0]
 
 
-def _of_model(flavors: Sequence[Row], text: str) -> list[Row]:
+def _of_model(flavors: Sequence[FlavorRow], text: str) -> list[FlavorRow]:
     """Match whole words, so that a10 is no A100, and rtx4090 is a GeForce RTX 4090. A whole name matches only itself.
 
     A card's PCI IDs also match, because they were its name until the site had a newer list of names.
@@ -170,7 +174,7 @@ def _of_model(flavors: Sequence[Row], text: str) -> list[Row]:
     return exact or by_name or [each for each in flavors if _has_only_card(each, wanted)]
 
 
-def _has_only_card(flavor: Row, wanted: str) -> bool:
+def _has_only_card(flavor: FlavorCapacity, wanted: str) -> bool:
     cards = flavor.get("gpu_ids", ())  # an earlier service lists none
     return len(cards) == 1 and wanted in (cards[0].replace(":", ""), cards[0].partition(":")[2])
 
@@ -183,21 +187,21 @@ def _words(text: str) -> list[str]:
     return re.findall("[A-Za-z0-9]+", text)
 
 
-def _gpu_option(flavor: Row) -> str:
+def _gpu_option(flavor: FlavorCapacity) -> str:
     """Name a flavor's GPUs as --gpu does, as in Tesla-T4:2."""
     model = "-".join(_words(_model(flavor)))
     return model if _count(flavor) == 1 else f"{model}:{_count(flavor)}"
 
 
-def _model(flavor: Row) -> str:
+def _model(flavor: FlavorCapacity) -> str:
     return " and ".join(sorted(flavor["gpus"]))
 
 
-def _count(flavor: Row) -> int:
-    return int(sum(flavor["gpus"].values()))
+def _count(flavor: FlavorCapacity) -> int:
+    return sum(flavor["gpus"].values())
 
 
-def _gpu_choices(problem: str, flavors: Iterable[Row]) -> NoChoice:
+def _gpu_choices(problem: str, flavors: Iterable[FlavorCapacity]) -> NoChoice:
     lines: dict[str, str] = {}
     for each in sorted(flavors, key=lambda each: (_model(each), _count(each), _preference(each))):
         state = "free now" if each["fits"] else "not free now"

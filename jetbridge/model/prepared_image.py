@@ -7,10 +7,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from jetbridge.model.cuda import BLACKWELL_BRANCH, CUDA_13_BRANCH, Generation, generation_of
 from jetbridge.model.recipes import GPU_DRIVER, JUPYTER, NVIDIA
+
+if TYPE_CHECKING:
+    from jetbridge.views.launch import PreparedContents
 
 PREFIX = "jetbridge:prepared_"
 """Begins the image properties that describe a prepared image. No snapshot inherits them."""
@@ -45,10 +48,14 @@ class Prepared(NamedTuple):
     def properties(self) -> dict[str, str]:
         return {PREFIX + name: value for name, value in self._asdict().items() if value}
 
-    def view(self) -> dict[str, Any]:
-        licence = NVIDIA._asdict() if is_nvidia(self.card) else None
-        fields = {"base": self.base, "card": self.card, "driver": self.driver or None}
-        return {**fields, "recipes": [GPU_DRIVER, JUPYTER], "licence": licence}
+    def view(self) -> PreparedContents:
+        return {
+            "base": self.base,
+            "card": self.card,
+            "driver": self.driver or None,
+            "recipes": [GPU_DRIVER, JUPYTER],
+            "licence": NVIDIA.view() if is_nvidia(self.card) else None,
+        }
 
     @property
     def branch(self) -> int:

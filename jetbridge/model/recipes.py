@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from jetbridge.errors import Invalid
+from jetbridge.views.recipes import LicenceView
 
 RECIPES_KEY = "jetbridge:recipes"
 LICENCE_KEY = "jetbridge:accept_licence"
@@ -28,6 +29,9 @@ class Licence(NamedTuple):
     vendor_id: str
     title: str
     url: str
+
+    def view(self) -> LicenceView:
+        return {"name": self.name, "vendor_id": self.vendor_id, "title": self.title, "url": self.url}
 
 
 class Recipe(NamedTuple):

@@ -6,8 +6,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from contextvars import copy_context
-from dataclasses import asdict, replace
-from typing import Any
+from dataclasses import replace
 
 from fastapi import APIRouter, Response
 
@@ -17,6 +16,7 @@ from jetbridge.api.jetbridge import recovery, unused_disks
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.audit import AUDIT_SECONDS, HOSTS_AT_ONCE
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import mobility, request_specs, restore_holds, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import flavor_from_json
@@ -26,14 +26,15 @@ from jetbridge.model.adoption import Change, Goal, Item
 from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.footprint import wants_devices
 from jetbridge.rpc.bus import Payload
+from jetbridge.views.adoption import AdoptionChange, AdoptionPlan, ChangeNotKept
 
 router = APIRouter(prefix=PREFIX)
 
 _CHANGES = {Goal.RELEASED: Change.RELEASED, Goal.SHELVED: Change.SHELVED}
 
 
-@router.post("/adoption-plan", dependencies=[needs("jetbridge:disks:recover")])
-def plan(call: ComputeCall) -> Any:
+@router.post("/adoption-plan", dependencies=[needs("jetbridge:disks:recover")], **returns(AdoptionPlan))
+def plan(call: ComputeCall) -> AdoptionPlan:
     """List the ``changes`` that ``jetbridge adopt`` would record. Every host looks for them now.
 
     ``skipped`` has the disks that may not be the ones last in use. ``not_kept`` has the changes that it cannot record.
@@ -51,7 +52,7 @@ def plan(call: ComputeCall) -> Any:
         if item.id not in replaced and not (item.change is Change.SHELVED and _may_be_elsewhere(item.id, disks, unseen))
     ]
     return {
-        "changes": [asdict(item) for item in sorted(items, key=adoption.order)],
+        "changes": [_view(item) for item in sorted(items, key=adoption.order)],
         "skipped": [
             {"disk": disk.id, "host": disk.host}
             for disk in disks
@@ -62,7 +63,26 @@ def plan(call: ComputeCall) -> Any:
     }
 
 
-def _not_kept(call: Call, disks: list[UnusedDisk], reports: dict[str, Payload]) -> list[dict[str, str]]:
+def _view(item: Item) -> AdoptionChange:
+    return {
+        "kind": item.kind,
+        "id": item.id,
+        "name": item.name,
+        "change": item.change,
+        "host": item.host,
+        "recorded_host": item.recorded_host,
+        "disk": item.disk,
+        "volume": item.volume,
+        "flavor": item.flavor,
+        "goal": item.goal,
+        "may_release": item.may_release,
+        "risks": list(item.risks),
+        "size_gb": item.size_gb,
+        "restarts": item.restarts,
+    }
+
+
+def _not_kept(call: Call, disks: list[UnusedDisk], reports: dict[str, Payload]) -> list[ChangeNotKept]:
     texts = {uuid: each for report in reports.values() for uuid, each in report.get("nics", {}).items()}
     guests = {disk.server: disk for disk in disks if disk.server and disk.guest}
     with call.services.database.read() as conn:
@@ -76,7 +96,7 @@ def _not_kept(call: Call, disks: list[UnusedDisk], reports: dict[str, Payload]) 
     ]
 
 
-@router.post("/servers/{server_id}/adopt-flavor", status_code=204, dependencies=[needs("jetbridge:disks:recover")])
+@router.post("/servers/{server_id}/adopt-flavor", dependencies=[needs("jetbridge:disks:recover")], **returns_nothing())
 def adopt_flavor(call: ComputeCall, server_id: str) -> None:
     """Give a released server the flavor that its host has noted next to its disk, if that is another one."""
     server = find_server(call.services, call.context, server_id)
@@ -84,7 +104,9 @@ def adopt_flavor(call: ComputeCall, server_id: str) -> None:
         server_flavors.adopt_flavor(call, server.uuid, flavor_from_json(flavor))
 
 
-@router.post("/servers/{server_id}/adopt-shelve", status_code=202, dependencies=[needs("jetbridge:disks:recover")])
+@router.post(
+    "/servers/{server_id}/adopt-shelve", dependencies=[needs("jetbridge:disks:recover")], **returns_nothing(202)
+)
 def adopt_shelve(call: ComputeCall, server_id: str) -> Response:
     """Take a server that boots from a volume off its host, if no host has a guest or a folder of it."""
     server = find_server(call.services, call.context, server_id)

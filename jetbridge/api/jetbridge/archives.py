@@ -24,6 +24,7 @@ from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.exports import EXPORT, TAR, Download, attached_volumes, connect
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns, returns_file
 from jetbridge.db import shelved_firmware, volumes
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import Conflict, NotFound
@@ -33,13 +34,14 @@ from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.server import PowerState, Server
 from jetbridge.rpc.bus import Payload
 from jetbridge.steps import admission, export_manifest
+from jetbridge.views.archives import ArchiveFingerprint
 
 _IDLE_SECONDS = 300
 
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/servers/{key}/archive", dependencies=[needs(EXPORT), STREAM])
+@router.get("/servers/{key}/archive", dependencies=[needs(EXPORT), STREAM], **returns_file(TAR))
 async def of_server(key: str, request: Request, call: ComputeCall, volumes: bool = False) -> StreamingResponse:
     """Stream the archive of a server for a backup, with its local volumes if asked."""
     server = await run_in_threadpool(_admitted, call, key, volumes)
@@ -51,15 +53,15 @@ async def of_server(key: str, request: Request, call: ComputeCall, volumes: bool
     return await _download(_HostArchive(call, server.host, server.uuid, export), request)
 
 
-@router.get("/volumes/{volume_id}/archive", dependencies=[needs("jetbridge:backups:save"), STREAM])
+@router.get("/volumes/{volume_id}/archive", dependencies=[needs("jetbridge:backups:save"), STREAM], **returns_file(TAR))
 async def of_volume(volume_id: str, request: Request, call: ComputeCall) -> StreamingResponse:
     """Stream the archive of a volume for a backup."""
     volume = await run_in_threadpool(_volume, call, volume_id)
     return await _download(_HostArchive(call, str(volume.host), volume.id), request)
 
 
-@router.get("/servers/{key}/archive/fingerprint", dependencies=[needs(EXPORT)])
-def fingerprint_of_server(key: str, call: ComputeCall, volumes: bool = False) -> Any:
+@router.get("/servers/{key}/archive/fingerprint", dependencies=[needs(EXPORT)], **returns(ArchiveFingerprint))
+def fingerprint_of_server(key: str, call: ComputeCall, volumes: bool = False) -> ArchiveFingerprint:
     """Tell whether a server's archive has changed, without reading its disks.
 
     Archives with an equal ``fingerprint`` have equal content. A running server has none. Without ``streams``, the host
@@ -75,8 +77,12 @@ def fingerprint_of_server(key: str, call: ComputeCall, volumes: bool = False) ->
     return condition
 
 
-@router.get("/volumes/{volume_id}/archive/fingerprint", dependencies=[needs("jetbridge:backups:save")])
-def fingerprint_of_volume(volume_id: str, call: ComputeCall) -> Any:
+@router.get(
+    "/volumes/{volume_id}/archive/fingerprint",
+    dependencies=[needs("jetbridge:backups:save")],
+    **returns(ArchiveFingerprint),
+)
+def fingerprint_of_volume(volume_id: str, call: ComputeCall) -> ArchiveFingerprint:
     """Tell whether a volume's archive has changed, without reading it. The fields are those for a server."""
     volume = _volume(call, volume_id)
     return _HostArchive(call, str(volume.host), volume.id).condition()
@@ -122,8 +128,9 @@ class _HostArchive:
     def prepare(self) -> None:
         self._ask("prepare_archive", {"key": self._key, **self._subject})
 
-    def condition(self) -> Payload:
-        return self._ask("archive_condition", self._subject)
+    def condition(self) -> ArchiveFingerprint:
+        reply = self._ask("archive_condition", self._subject)
+        return {"fingerprint": reply["fingerprint"], "streams": reply["streams"], "interruption": reply["interruption"]}
 
     def size(self) -> int | None:
         size: int | None = self._ask("archive_state", {"key": self._key})["size"]

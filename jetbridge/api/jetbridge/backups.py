@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter
 from pydantic import AwareDatetime, Field, StringConstraints
@@ -17,6 +17,7 @@ from jetbridge.api.fields import Body, Text, Uuid
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import backups, locks, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -24,6 +25,16 @@ from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Conflict
 from jetbridge.files.backup_notes import BackupNotes
 from jetbridge.model.backup import RECENT, Kind, Record, RepositoryState, Subject, left_out
+from jetbridge.views.backups import (
+    BackupExpiry,
+    BackupList,
+    BackupOmissions,
+    BackupSetting,
+    BackupSubject,
+    BackupSummary,
+    BackupView,
+    SomeBackups,
+)
 
 SAVE = "jetbridge:backups:save"
 _NOT_SET_UP = "The nightly backup of this installation is not set up. Run `jetbridge backups setup`."
@@ -65,8 +76,8 @@ class Expiry(Body):
 router = APIRouter(prefix=f"{PREFIX}/backups")
 
 
-@router.get("", dependencies=[needs("jetbridge:backups:list")])
-def index(call: ComputeCall, names: NamesOf) -> Any:
+@router.get("", dependencies=[needs("jetbridge:backups:list")], **returns(BackupList))
+def index(call: ComputeCall, names: NamesOf) -> BackupList:
     """List the last backup of each server and volume.
 
     A member sees those of the project, without the errors, which may name hosts.
@@ -75,19 +86,21 @@ def index(call: ComputeCall, names: NamesOf) -> Any:
     with call.services.database.read() as conn:
         found = covered(conn, call.services.backup_notes, call.context.project_scope)
         installation = backups.control_plane(conn)
+    views: list[BackupView] = []
+    for subject in found or ():
+        view = _view(subject)
+        if subject.error and not may_save:
+            view["error"] = "An administrator can read why."
+        views.append({**view, "project_name": names.projects.get(subject.project_id or "", subject.project_id)})
     return {
         "enabled": found is not None,
         "installation": installation.id if installation and may_save else None,
-        "backups": [
-            _view(each if may_save or not each.error else replace(each, error="An administrator can read why."))
-            | {"project_name": names.projects.get(each.project_id or "", each.project_id)}
-            for each in found or ()
-        ],
+        "backups": views,
     }
 
 
-@router.get("/left-out", dependencies=[needs(SAVE)])
-def list_left_out(call: ComputeCall) -> Any:
+@router.get("/left-out", dependencies=[needs(SAVE)], **returns(BackupOmissions))
+def list_left_out(call: ComputeCall) -> BackupOmissions:
     """List the servers and the services whose data the nightly backup does not save."""
     with call.services.database.read() as conn:
         found = servers.find(conn, ServerFilter())
@@ -99,8 +112,8 @@ def list_left_out(call: ComputeCall) -> Any:
     return {"left_out": texts}
 
 
-@router.put("", dependencies=[needs(SAVE)])
-def switch(body: Switch, call: ComputeCall) -> Any:
+@router.put("", dependencies=[needs(SAVE)], **returns(BackupSetting))
+def switch(body: Switch, call: ComputeCall) -> BackupSetting:
     """Begin or cease to expect a backup every night. The installation keeps its ID."""
 
     def write(conn: Connection) -> str:
@@ -113,13 +126,13 @@ def switch(body: Switch, call: ComputeCall) -> Any:
     return {"enabled": body.enabled, "installation": call.services.database.write(write)}
 
 
-@router.post("/results", status_code=204, dependencies=[needs(SAVE)])
+@router.post("/results", dependencies=[needs(SAVE)], **returns_nothing())
 def record_result(body: Result, call: ComputeCall) -> None:
     """Record that a server or volume was saved, with these ``volumes``, or the ``error``."""
     call.services.database.write(partial(_record, body))
 
 
-@router.post("/repository", status_code=204, dependencies=[needs(SAVE)])
+@router.post("/repository", dependencies=[needs(SAVE)], **returns_nothing())
 def record_repository(body: RepositoryReport, call: ComputeCall) -> None:
     """Record damage to the repository, and how its last check and retention ended. An absent field keeps its value."""
 
@@ -134,11 +147,11 @@ def record_repository(body: RepositoryReport, call: ComputeCall) -> None:
     call.services.database.write(write)
 
 
-@router.post("/expiry", dependencies=[needs(SAVE)])
-def expire(body: Expiry, call: ComputeCall) -> Any:
+@router.post("/expiry", dependencies=[needs(SAVE)], **returns(BackupExpiry))
+def expire(body: Expiry, call: ComputeCall) -> BackupExpiry:
     """Return the servers and volumes that have been deleted for ``days``, and all others that have backups."""
 
-    def write(conn: Connection) -> dict[str, list[str]]:
+    def write(conn: Connection) -> BackupExpiry:
         backups.forget(conn, body.forgotten)
         now = utcnow()
         expired = backups.deleted_before(conn, now, now - timedelta(days=body.days))
@@ -177,12 +190,13 @@ def repository_state(conn: Connection) -> RepositoryState:
     return (installation and installation.repository) or RepositoryState()
 
 
-def summary(conn: Connection, notes: BackupNotes | None = None) -> dict[str, Any]:
+def summary(conn: Connection, notes: BackupNotes | None = None) -> BackupSummary:
     """Return the part of the service's status."""
     failure = notes.failure() if notes else None
     found = _covered(conn, failure)
     due = [each for each in found or () if not each.opted_out]
     overdue, failed = [each for each in due if each.overdue], [each for each in due if each.error]
+    repository = repository_state(conn)
     return {
         "enabled": found is not None,
         "recent_hours": RECENT // timedelta(hours=1),
@@ -192,13 +206,29 @@ def summary(conn: Connection, notes: BackupNotes | None = None) -> dict[str, Any
         "overdue": _some(overdue),
         "failed": _some(failed),
         "night_error": failure if found else None,
-        "repository": vars(repository_state(conn)),
+        "repository": {
+            "checked_at": repository.checked_at,
+            "damage": repository.damage,
+            "check_error": repository.check_error,
+            "retention_error": repository.retention_error,
+        },
     }
 
 
-def _some(subjects: Sequence[Subject]) -> dict[str, Any]:
+def _some(subjects: Sequence[Subject]) -> SomeBackups:
     return {"count": len(subjects), "first": [_view(each) for each in subjects[:NAMED]]}
 
 
-def _view(subject: Subject) -> dict[str, Any]:
-    return {**vars(subject), "saved_at": subject.saved_at and f"{subject.saved_at:%Y-%m-%dT%H:%M:%SZ}"}
+def _view(subject: Subject) -> BackupSubject:
+    return {
+        "id": subject.id,
+        "kind": subject.kind,
+        "name": subject.name,
+        "project_id": subject.project_id,
+        "user_id": subject.user_id,
+        "volumes": list(subject.volumes),
+        "opted_out": subject.opted_out,
+        "saved_at": f"{subject.saved_at:%Y-%m-%dT%H:%M:%SZ}" if subject.saved_at else None,
+        "error": subject.error,
+        "overdue": subject.overdue,
+    }

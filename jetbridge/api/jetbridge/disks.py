@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter
 from pydantic import Field
@@ -12,10 +12,12 @@ from jetbridge.api.call import ComputeCall
 from jetbridge.api.jetbridge import recovery, unused_disks, volume_files
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import compute_nodes, restore_holds, servers
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.server import Server
+from jetbridge.views.disks import DiscardedDisk, DiskRecovery, UnusedDiskList, UnusedDiskView
 
 MAX_RISKS = 1000
 
@@ -33,8 +35,8 @@ class Recover(fields.Body):
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/disks", dependencies=[needs("jetbridge:disks:list")])
-def index(call: ComputeCall, host: str | None = None) -> Any:
+@router.get("/disks", dependencies=[needs("jetbridge:disks:list")], **returns(UnusedDiskList))
+def index(call: ComputeCall, host: str | None = None) -> UnusedDiskList:
     """List the ``disks`` that no server uses. The disks of ``down_hosts`` are not known.
 
     ``unreported_hosts`` have not compared their guests with the database since its restore.
@@ -50,7 +52,7 @@ def index(call: ComputeCall, host: str | None = None) -> Any:
         down = unused_disks.down_hosts(conn, call.services.settings.service_down_time)
         unreported = restore_holds.awaited_hosts(conn)
     latest = {(disk.host, disk.id) for disk in unused_disks.latest(call.services, call.context, everywhere)}
-    views = (_view(disk, owners.get(str(disk.server))) | {"latest": (disk.host, disk.id) in latest} for disk in found)
+    views = (_view(disk, owners.get(str(disk.server)), is_latest=(disk.host, disk.id) in latest) for disk in found)
     return {
         "disks": list(views),
         "down_hosts": [each for each in down if host in (None, each)],
@@ -58,8 +60,8 @@ def index(call: ComputeCall, host: str | None = None) -> Any:
     }
 
 
-@router.post("/disks/{disk_id}/recover", status_code=202, dependencies=[needs("jetbridge:disks:recover")])
-def recover(call: ComputeCall, disk_id: str, body: Recover | None = None) -> Any:
+@router.post("/disks/{disk_id}/recover", dependencies=[needs("jetbridge:disks:recover")], **returns(DiskRecovery, 202))
+def recover(call: ComputeCall, disk_id: str, body: Recover | None = None) -> DiskRecovery:
     """Give an unused disk back to a server, or record it as a volume again.
 
     With ``dry_run``, only return the ``risks``. Repeat them in ``accept``, or the request gets 409.
@@ -72,14 +74,14 @@ def recover(call: ComputeCall, disk_id: str, body: Recover | None = None) -> Any
         "kind": disk.kind.value,
         "host": disk.host,
         "server": outcome.server,
-        "unverified": outcome.review.unverified,
-        "risks": outcome.review.risks,
-        "warnings": outcome.warnings,
+        "unverified": list(outcome.review.unverified),
+        "risks": list(outcome.review.risks),
+        "warnings": list(outcome.warnings),
     }
 
 
-@router.delete("/disks/{disk_id}", dependencies=[needs("jetbridge:disks:discard")])
-def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: bool = False) -> Any:
+@router.delete("/disks/{disk_id}", dependencies=[needs("jetbridge:disks:discard")], **returns(DiscardedDisk))
+def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: bool = False) -> DiscardedDisk:
     """Delete an unused disk for good."""
     disk = unused_disks.find(call.services, call.context, disk_id, host)
     if disk.volume is not None:
@@ -107,7 +109,7 @@ def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: boo
     return {"disk": disk.id}
 
 
-def _view(disk: UnusedDisk, owner: Server | None) -> dict[str, Any]:
+def _view(disk: UnusedDisk, owner: Server | None, *, is_latest: bool) -> UnusedDiskView:
     note = disk.note or disk.volume
     name, project = (note.name, note.project_id) if note else (disk.image_name, None)
     return {
@@ -124,4 +126,5 @@ def _view(disk: UnusedDisk, owner: Server | None) -> dict[str, Any]:
         "guest": disk.guest,
         "snapshot_of": disk.volume.snapshot_of if disk.volume else None,
         "verified": disk.verified,
+        "latest": is_latest,
     }

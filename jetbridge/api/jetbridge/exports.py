@@ -23,6 +23,7 @@ from jetbridge.api.fields import Body
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns, returns_file
 from jetbridge.db import operations, quotas, servers
 from jetbridge.db.connection import Connection, is_writer
 from jetbridge.db.server_filter import ServerFilter
@@ -33,6 +34,7 @@ from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import storing
 from jetbridge.model.workflow.details import ExportState
 from jetbridge.rpc.bus import Payload
+from jetbridge.views.archives import ExportResult, ExportView
 
 EXPORT = "jetbridge:servers:export"
 TAR = "application/x-tar"
@@ -47,8 +49,8 @@ class NewExport(Body):
 router = APIRouter(prefix=f"{PREFIX}/servers/{{key}}/exports", dependencies=[needs(EXPORT)])
 
 
-@router.post("", status_code=202)
-def create(key: str, body: NewExport, call: ComputeCall) -> Any:
+@router.post("", **returns(ExportResult, 202))
+def create(key: str, body: NewExport, call: ComputeCall) -> ExportResult:
     """Begin to export a server to one file, with its volumes if asked."""
     server, _ = load_for_workflow(call, find_server(call.services, call.context, key).uuid, "export")
     _check_volumes(server, wanted=body.volumes)
@@ -60,13 +62,13 @@ def create(key: str, body: NewExport, call: ComputeCall) -> Any:
     )
 
 
-@router.get("/{export_id}")
-def show(key: str, export_id: ExportId, call: ComputeCall) -> Any:
+@router.get("/{export_id}", **returns(ExportResult))
+def show(key: str, export_id: ExportId, call: ComputeCall) -> ExportResult:
     """Show the state of an export."""
     return _view(call, *_find(call, key, export_id))
 
 
-@router.get("/{export_id}/file", dependencies=[STREAM])
+@router.get("/{export_id}/file", dependencies=[STREAM], **returns_file(TAR))
 async def download(key: str, export_id: ExportId, call: ComputeCall) -> StreamingResponse:
     """Download a finished export."""
     server, operation = await run_in_threadpool(_find, call, key, export_id)
@@ -157,12 +159,12 @@ def _find(call: Call, key: str, export_id: int) -> tuple[Server, Operation]:
     raise NotFound(noun="Export", key=export_id)
 
 
-def _view(call: Call, server: Server, operation: Operation) -> dict[str, Any]:
+def _view(call: Call, server: Server, operation: Operation) -> ExportResult:
     """Return the view of an export. ``busy`` is true while it blocks other actions on the server."""
     export, error = operation.fields.export, operation.reason
     with call.services.database.read() as conn:
         hidden = hidden_hosts(conn, call.context, [error])
-    view = {
+    view: ExportView = {
         "id": operation.id,
         "server_id": server.uuid,
         "state": "failed" if error else "ready" if "size" in export else "preparing",

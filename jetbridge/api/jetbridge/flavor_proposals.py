@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, NamedTuple
+from itertools import chain
+from typing import NamedTuple
 
 from fastapi import APIRouter
 
@@ -16,6 +17,7 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.built_in_aliases import gpu_models, readable_name, selects, with_built_in
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
 from jetbridge.db import accelerators, compute_nodes, device_profiles, flavors, kinds, pools
 from jetbridge.db.connection import Connection
@@ -27,6 +29,7 @@ from jetbridge.model.gpu_flavor import HostSize, gpu_flavor, profile_flavor, req
 from jetbridge.pci.pool import Pool
 from jetbridge.policy.engine import require
 from jetbridge.quota import objects
+from jetbridge.views.flavors import FlavorProposals
 
 RULE = "os_compute_api:os-flavor-manage:create"
 _COMPUTING_TYPES = ("GPU", "AICHIP", "FPGA")
@@ -41,14 +44,18 @@ class _Proposal(NamedTuple):
     profile: DeviceProfile | None = None
 
 
-@router.get("/flavor-proposals", dependencies=[needs(RULE)])
-def show(services: ServicesOf) -> Any:
+@router.get("/flavor-proposals", dependencies=[needs(RULE)], **returns(FlavorProposals))
+def show(services: ServicesOf) -> FlavorProposals:
     """Show the flavors that ``jetbridge flavor generate`` would create for the hosts' GPUs."""
     return _view([each.flavor for each in _proposals(services)])
 
 
-@router.post("/flavor-proposals", dependencies=[needs(RULE), needs("os_compute_api:os-flavor-extra-specs:create")])
-def create(services: ServicesOf, context: ContextOf) -> Any:
+@router.post(
+    "/flavor-proposals",
+    dependencies=[needs(RULE), needs("os_compute_api:os-flavor-extra-specs:create")],
+    **returns(FlavorProposals),
+)
+def create(services: ServicesOf, context: ContextOf) -> FlavorProposals:
     """Create the proposed flavors that do not exist yet. An accelerator's flavor gets a device profile."""
     proposals = _proposals(services)
     new = [replace(each.flavor, flavorid=services.new_id()) for each in proposals]
@@ -100,18 +107,18 @@ class _Fleet:
 
 
 def _proposals(services: ApiServices) -> list[_Proposal]:
-    """The three generators see the names that earlier proposals have taken."""
     with services.database.read() as conn:
-        existing, fleet = flavors.find(conn, is_public=None), _Fleet.read(conn)
-        taken, found = {flavor.name for flavor in existing}, []
-        for proposals in (
-            _for_aliases(services, fleet, existing, taken),
-            _for_vgpus(conn, fleet, existing, taken),
-            _for_accelerators(conn, fleet, existing, taken) if services.accelerators else (),
-        ):
-            for proposal in proposals:
-                taken.add(proposal.flavor.name)
-                found.append(proposal)
+        existing = flavors.find(conn, is_public=None)
+        fleet = _Fleet.read(conn)
+        taken = {flavor.name for flavor in existing}
+        generators = [_for_aliases(services, fleet, existing, taken), _for_vgpus(conn, fleet, existing, taken)]
+        if services.accelerators:
+            generators.append(_for_accelerators(conn, fleet, existing, taken))
+        found = []
+        # The generators are lazy, so each proposal avoids the names of all earlier ones.
+        for proposal in chain.from_iterable(generators):
+            taken.add(proposal.flavor.name)
+            found.append(proposal)
         return found
 
 
@@ -119,12 +126,17 @@ def _for_aliases(
     services: ApiServices, fleet: _Fleet, existing: Sequence[Flavor], taken: Collection[str]
 ) -> Iterator[_Proposal]:
     in_use = requested_aliases(existing)
-    aliases = with_built_in(services, (pool for each in fleet.gpus.values() for pool in each))
-    for alias in (each for each in aliases.values() if each.name not in in_use):
+    aliases = with_built_in(services, chain.from_iterable(fleet.gpus.values()))
+    for alias in aliases.values():
+        if alias.name in in_use:
+            continue
         shares = fleet.shares_of(node for node, gpus in fleet.gpus.items() if selects(services, alias, gpus))
         name = f"gpu.{alias.name}"
-        if alias.name not in services.aliases and (readable := f"gpu.{readable_name(alias)}") not in taken:
-            name = readable
+        is_built_in = alias.name not in services.aliases
+        if is_built_in:
+            readable = f"gpu.{readable_name(alias)}"
+            if readable not in taken:
+                name = readable
         if shares and name not in taken:
             yield _Proposal(replace(gpu_flavor(alias.name, *shares), name=name))
 
@@ -147,30 +159,46 @@ def _for_accelerators(
 ) -> Iterator[_Proposal]:
     """Propose a flavor for each product and resource class that no flavor's device profile can get."""
     profiles = {each.name: each for each in device_profiles.listing(conn)}
-    in_use = profiles.keys() & {flavor.extra_specs.get(PROFILE) for flavor in existing}
-    groups = [group for name in in_use for group in request_groups(profiles[name].groups)[0]]
-    names = DeviceNames.read(conn)
-    served = {
-        (model.resource_class, model.name)
-        for group in groups
-        for resource_class in group.resources
-        for model in names.serving(group, resource_class)
-    }
+    served = _served_models(conn, profiles, existing)
     by_model: dict[tuple[str, str], list[Accelerator]] = {}
     for card in fleet.accelerators:
         by_model.setdefault((card.resource_class, product_name(card.vendor_id, card.product_id)), []).append(card)
     for resource_class, product in sorted(by_model.keys() - served):
         cards = by_model[resource_class, product]
-        shares, first = fleet.shares_of(each.compute_node_id for each in cards), cards[0]
+        shares = fleet.shares_of(each.compute_node_id for each in cards)
+        if not shares:
+            continue
+        first = cards[0]
         trait = f"CUSTOM_{first.device_type}_PRODUCT_ID_{first.product_id.upper()}"
         wanted = ({f"resources:{resource_class}": "1", f"trait:{trait}": "required"},)
         prefix = "vgpu" if first.handles[0].attach_type is AttachType.MDEV else first.device_type.lower()
-        for label in (_label(product), _label(f"{product} {resource_class}")):
-            name, profile = f"{prefix}.{label}", DeviceProfile("", f"{prefix}-{label}", wanted)
-            present = profiles.get(profile.name)  # it outlives a deleted flavor
-            if shares and name not in taken and (present is None or tuple(present.groups) == wanted):
-                yield _Proposal(profile_flavor(name, profile.name, *shares), None if present else profile)
+        for label in (_label(product), _label(f"{product} {resource_class}")):  # the first that is free
+            name = f"{prefix}.{label}"
+            if name in taken:
+                continue
+            profile = DeviceProfile("", f"{prefix}-{label}", wanted)
+            present = profiles.get(profile.name)
+            if present is None:
+                yield _Proposal(profile_flavor(name, profile.name, *shares), profile)
                 break
+            if tuple(present.groups) == wanted:  # it has outlived a deleted flavor
+                yield _Proposal(profile_flavor(name, profile.name, *shares))
+                break
+
+
+def _served_models(
+    conn: Connection, profiles: Mapping[str, DeviceProfile], existing: Sequence[Flavor]
+) -> set[tuple[str, str]]:
+    """Return the resource class and product of each accelerator that the device profile of some flavor can get."""
+    in_use = profiles.keys() & {flavor.extra_specs.get(PROFILE) for flavor in existing}
+    groups = [group for name in in_use for group in request_groups(profiles[name].groups)[0]]
+    names = DeviceNames.read(conn)
+    return {
+        (model.resource_class, model.name)
+        for group in groups
+        for resource_class in group.resources
+        for model in names.serving(group, resource_class)
+    }
 
 
 def _vgpu_totals(conn: Connection) -> dict[int, Counter[str]]:
@@ -194,7 +222,7 @@ def _label(text: str) -> str:
     return "-".join(re.findall("[a-z0-9]+", text.lower()))
 
 
-def _view(found: list[Flavor]) -> dict[str, Any]:
+def _view(found: list[Flavor]) -> FlavorProposals:
     return {
         "flavors": [
             {

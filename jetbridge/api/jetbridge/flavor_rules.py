@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Sequence
 from functools import partial
-from typing import Any
+from typing import Literal
 
 from fastapi import APIRouter
 from pydantic import StrictBool
@@ -18,6 +18,7 @@ from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.db import flavors, servers
 from jetbridge.db import turn_rules as stored_rules
 from jetbridge.db.connection import Connection
@@ -39,6 +40,7 @@ from jetbridge.model.turn_rules import (
 )
 from jetbridge.quota import objects
 from jetbridge.steps import turn_rules, workflows
+from jetbridge.views.flavors import FlavorRulesChange, ServerRules
 
 logger = logging.getLogger(__name__)
 
@@ -62,8 +64,12 @@ class Rules(Body):
     dry_run: StrictBool = False
 
 
-@router.patch("/flavors/{key}/rules", dependencies=[needs(f"{_SPECS}:create"), needs(f"{_SPECS}:delete")])
-def change(key: Line, body: Rules, call: ComputeCall, names: NamesOf) -> Any:
+@router.patch(
+    "/flavors/{key}/rules",
+    dependencies=[needs(f"{_SPECS}:create"), needs(f"{_SPECS}:delete")],
+    **returns(FlavorRulesChange),
+)
+def change(key: Line, body: Rules, call: ComputeCall, names: NamesOf) -> FlavorRulesChange:
     """Set the ``wait``, ``time_limit`` or ``idle_limit`` of a flavor, given by name or id. Null removes a rule.
 
     With ``existing``, its ``servers`` get the flavor's rules from their next start. Each is listed with its resulting
@@ -74,13 +80,13 @@ def change(key: Line, body: Rules, call: ComputeCall, names: NamesOf) -> Any:
         call.require("jetbridge:servers:time_limit")
     values = {rule: getattr(body, rule) for rule in RULES if rule in body.model_fields_set}
 
-    def work(conn: Connection) -> tuple[dict[str, Any], list[str]]:
+    def work(conn: Connection) -> tuple[FlavorRulesChange, list[str]]:
         before = _find(conn, key)
         flavor = _checked(call, before, with_values(before, values))
         found, keys = servers.find(conn, ServerFilter(flavorid=flavor.flavorid)), keys_of(flavor)
         if not body.dry_run:
             _store(conn, before, flavor, found if body.existing else ())
-        view = {
+        view: FlavorRulesChange = {
             "flavor": {"id": flavor.flavorid, "name": flavor.name},
             "rules": values_of(flavor),
             "servers": [_server_view(conn, names, each, keys) for each in found if body.existing],
@@ -128,20 +134,20 @@ def _store(conn: Connection, before: Flavor, after: Flavor, existing: Sequence[S
 
 def _differs(conn: Connection, server: Server, flavor: Flavor) -> bool:
     """Return whether ``existing`` would change a limit of the server. The flavor's wait reaches it anyway."""
-    pending = stored_rules.pending(conn, server.uuid)
+    pending: Literal["released", "shelved"] = stored_rules.pending(conn, server.uuid)
     coming = pending.keys if pending and pending.is_for(server.flavor) else keys_of(server.flavor)
     present, wanted = (values_of(turn_rules.effect(conn, server, keys)[0]) for keys in (coming, keys_of(flavor)))
-    return any(present[rule] != wanted[rule] for rule in ("time_limit", "idle_limit"))
+    return present["time_limit"] != wanted["time_limit"] or present["idle_limit"] != wanted["idle_limit"]
 
 
-def _server_view(conn: Connection, names: Names, server: Server, keys: dict[str, str]) -> dict[str, Any]:
+def _server_view(conn: Connection, names: Names, server: Server, keys: dict[str, str]) -> ServerRules:
     flavor, exemptions = turn_rules.effect(conn, server, keys)
     limit = min(filter(None, (limit_seconds(flavor), server.time_limit_seconds)), default=None)
     notes = [_EXEMPTIONS[each].format(uuid=server.uuid) for each in exemptions]
     keeps_deadline = turn_rules.holds_gpus(server) and changes_running_limit(server, flavor)
     if keeps_deadline:
         notes.append("Its present deadline stays. The new rules begin when it next claims its devices.")
-    ending = "shelved" if Eviction.TIME_LIMIT.shelves(server) else "released"
+    ending: Literal["released", "shelved"] = "shelved" if Eviction.TIME_LIMIT.shelves(server) else "released"
     return {
         "id": server.uuid,
         "name": server.display_name,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 from fastapi import APIRouter
 from pydantic import StringConstraints
@@ -12,12 +12,14 @@ from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.fields import Body
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.errors import Conflict
 from jetbridge.image import prepared
 from jetbridge.image.access import require_change
 from jetbridge.image.firmware import PROPERTY, firmware_of
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.prepared_image import CARD
+from jetbridge.views.images import DetectedFirmware, ImagePublication
 
 router = APIRouter(prefix=PREFIX)
 
@@ -28,8 +30,10 @@ class PreparedImage(Body):
     modules: Literal["open", "proprietary", ""] = ""
 
 
-@router.post("/images/{image_id}/publish-prepared", dependencies=[needs("publicize_image")])
-def publish_prepared(services: ServicesOf, image_id: str, body: PreparedImage, context: ContextOf) -> Any:
+@router.post(
+    "/images/{image_id}/publish-prepared", dependencies=[needs("publicize_image")], **returns(ImagePublication)
+)
+def publish_prepared(services: ServicesOf, image_id: str, body: PreparedImage, context: ContextOf) -> ImagePublication:
     """Make the snapshot of `jetbridge image prepare` a public image, which a launch prefers for GPUs like ``card``.
 
     ``card`` is VENDOR:PRODUCT. ``driver`` and ``modules`` describe NVIDIA's driver, whose licence the caller accepts.
@@ -37,13 +41,19 @@ def publish_prepared(services: ServicesOf, image_id: str, body: PreparedImage, c
     """
     image, replaced = prepared.publish(services.image_catalog, context, image_id, body.card, body.driver, body.modules)
     return {
-        "image": {"id": image.id, "name": image.name, **body.model_dump()},
+        "image": {
+            "id": image.id,
+            "name": image.name,
+            "card": body.card,
+            "driver": body.driver,
+            "modules": body.modules,
+        },
         "replaced": [{"id": each.id, "name": each.name} for each in replaced],
     }
 
 
-@router.post("/images/{image_id}/detect-firmware", dependencies=[needs("modify_image")])
-def detect_firmware(services: ServicesOf, image_id: str, context: ContextOf) -> Any:
+@router.post("/images/{image_id}/detect-firmware", dependencies=[needs("modify_image")], **returns(DetectedFirmware))
+def detect_firmware(services: ServicesOf, image_id: str, context: ContextOf) -> DetectedFirmware:
     """Set hw_firmware_type for an image that boots only with UEFI. A value that is already set stays."""
     if services.glance is not None:
         raise Conflict(f"Images are in Glance. Set {PROPERTY} there.")

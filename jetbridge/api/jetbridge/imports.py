@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from contextlib import ExitStack
 from dataclasses import replace
 from functools import partial
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter, Query, Request
 
@@ -26,6 +26,7 @@ from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, in_thread
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns
 from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import shelved_firmware
 from jetbridge.db.connection import Connection
@@ -36,6 +37,7 @@ from jetbridge.model.server import Server
 from jetbridge.model.waiting import wait_seconds
 from jetbridge.quota import volumes as volume_quotas
 from jetbridge.steps import gate
+from jetbridge.views.archives import ImportedServer, ImportedVolume, ImportResult
 from jetbridge.volume import hosts as volume_hosts
 
 OTHER_PROJECT = "jetbridge:servers:import:other_project"
@@ -44,7 +46,9 @@ router = APIRouter(prefix=PREFIX)
 
 
 @router.post(
-    "/imports", dependencies=[needs("jetbridge:servers:import"), takes_place_in(lambda services: services.imports)]
+    "/imports",
+    dependencies=[needs("jetbridge:servers:import"), takes_place_in(lambda services: services.imports)],
+    **returns(ImportResult),
 )
 async def create(
     request: Request,
@@ -61,7 +65,7 @@ async def create(
     share: Annotated[list[str], Query(max_length=limits.SHARES.maximum)] = [],  # noqa: B006
     restore: bool = False,
     origin: Uuid | None = None,
-) -> Any:
+) -> ImportResult:
     """Import a server. With ``check``, only validate: the body then needs just the start of the file.
 
     With ``restore``, which is for admins, the disks go straight to a host, and the limits of images do not apply.
@@ -100,7 +104,9 @@ def _for_project(call: Call, names: Names, project: str | None, user: str | None
     return replace(call, context=member, caller=context)
 
 
-def _import(call: Call, options: ImportOptions, only_check: bool, body: Iterable[bytes]) -> dict[str, Any]:
+def _import(
+    call: Call, options: ImportOptions, only_check: bool, body: Iterable[bytes]
+) -> ImportedServer | ImportedVolume:
     call.require("os_compute_api:servers:create")
     if call.services.glance is None:
         call.require("add_image")
@@ -120,25 +126,24 @@ def _import(call: Call, options: ImportOptions, only_check: bool, body: Iterable
         plan.require_image_space(call)
     volume_names = [each.volume.name for each in plan.manifest.files if each.volume]
     warnings = [*plan.warnings, *import_plan.name_clashes(call, plan.body.server.name, volume_names)]
-    uuid, outcome = None, {}
-    if copy is not None and not only_check:
-        uuid = copy.receive(reader)
-        outcome = {"cannot_start": copy.start(uuid)}
-    elif not only_check:
-        uuid = _receive(call, plan, reader).uuid
-    return {
+    result: ImportedServer = {
         "kind": "server",
-        "id": uuid,
+        "id": None,
         "name": plan.body.server.name,
         "flavor": plan.flavor.name,
         "may_wait": wait_seconds(plan.flavor) > 0,
-        "networks": plan.networks,
+        "networks": list(plan.networks),
         "volumes": volume_names,
         "exported_at": plan.manifest.created_at,
-        "left_out": plan.manifest.left_out,
+        "left_out": list(plan.manifest.left_out),
         "warnings": warnings,
-        **outcome,
     }
+    if only_check:
+        return result
+    if copy is None:
+        return {**result, "id": _receive(call, plan, reader).uuid}
+    uuid = copy.receive(reader)
+    return {**result, "id": uuid, "cannot_start": copy.start(uuid)}
 
 
 def _require_room_for_volumes(call: Call, plan: ImportPlan) -> None:

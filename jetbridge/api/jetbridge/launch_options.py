@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from typing import Any
 
 from fastapi import APIRouter
 
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.capacity import capacity
+from jetbridge.api.results import returns
 from jetbridge.config.recipe_options import NO_MIRROR
 from jetbridge.db import flavors
 from jetbridge.image.store import TINY_ID
@@ -20,12 +20,14 @@ from jetbridge.model.image import Image, ImageStatus, Visibility
 from jetbridge.model.prepared_image import Prepared
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.network.ports import visible_networks
+from jetbridge.views.capacity import FlavorCapacity
+from jetbridge.views.launch import LaunchDefaults, LaunchFlavor, LaunchImage, LaunchNetwork, LaunchOptions
 
 router = APIRouter(prefix=PREFIX)
 
 
-@router.get("/launch-options")
-def launch_options(call: ComputeCall) -> Any:
+@router.get("/launch-options", **returns(LaunchOptions))
+def launch_options(call: ComputeCall) -> LaunchOptions:
     """List the ``flavors``, ``images`` and ``networks`` for a new server of the caller, whose ID is ``user_id``.
 
     ``defaults`` has the IDs of the ``flavor``, ``image`` and ``network`` that ``jetbridge launch`` takes. Each is null if
@@ -40,7 +42,7 @@ def launch_options(call: ComputeCall) -> Any:
     found = [_with_images(call, each, offered, prepared, images) for each in _flavors(call)]
     flavor = _default(launch.choose_flavor, found)
     of_flavor = [each["default_image"] for each in found if each["id"] == flavor]
-    defaults = {
+    defaults: LaunchDefaults = {
         "flavor": flavor,
         "image": of_flavor[0] if of_flavor else _default(launch.choose_image, images),
         "network": _default(launch.choose_network, networks),
@@ -63,7 +65,7 @@ def _default(choose: Callable[[Sequence[launch.Row]], launch.Row | None], rows: 
     return chosen["id"] if chosen else None
 
 
-def _flavors(call: Call) -> list[launch.Row]:
+def _flavors(call: Call) -> list[FlavorCapacity]:
     """An admin sees the private flavors of other projects too, but should not get one by default."""
     with call.services.database.read() as conn:
         usable = flavors.find(conn, is_public=None, project_id=call.context.project, include_disabled=False)
@@ -73,11 +75,11 @@ def _flavors(call: Call) -> list[launch.Row]:
 
 def _with_images(
     call: Call,
-    flavor: launch.Row,
+    flavor: FlavorCapacity,
     offered: Sequence[Image],
     prepared: Mapping[str, Prepared],
-    images: Sequence[launch.Row],
-) -> launch.Row:
+    images: Sequence[LaunchImage],
+) -> LaunchFlavor:
     cards = flavor["gpu_ids"]
     suitable = [each.id for each in offered if each.id in prepared and image_fit.suits(prepared[each.id], each, flavor)]
     has_repository = call.services.settings.recipes_nvidia_mirror != NO_MIRROR
@@ -85,12 +87,14 @@ def _with_images(
         each.id: image_fit.obstacle(cards, each, prepared.get(each.id), has_repository=has_repository)
         for each in offered
     }
-    row = {
+    row: LaunchFlavor = {
         **flavor,
         "prepared_images": suitable,
         "image_warnings": {image: text for image, text in obstacles.items() if text},
+        "default_image": None,
     }
-    return {**row, "default_image": _default(partial(launch.choose_image, flavor=row), images)}
+    row["default_image"] = _default(partial(launch.choose_image, flavor=row), images)
+    return row
 
 
 def _offered_images(call: Call) -> Sequence[Image]:
@@ -104,7 +108,7 @@ def _offered_images(call: Call) -> Sequence[Image]:
     return call.services.image_catalog.list(call.context, keep=is_offered) if call.allowed("get_images") else ()
 
 
-def _image_view(image: Image, prepared: Prepared | None) -> launch.Row:
+def _image_view(image: Image, prepared: Prepared | None) -> LaunchImage:
     return {
         "id": image.id,
         "name": image.name,
@@ -113,11 +117,11 @@ def _image_view(image: Image, prepared: Prepared | None) -> launch.Row:
         "iso": image.disk_format == "iso",
         # An earlier client, which knows no prepared images, passes over a snapshot and takes its base.
         "snapshot": is_copy_of_a_disk(image.properties) or Prepared.of(image.properties) is not None,
-        "prepared": prepared and prepared.view(),
+        "prepared": prepared.view() if prepared else None,
     }
 
 
-def _networks(call: Call) -> list[launch.Row]:
+def _networks(call: Call) -> list[LaunchNetwork]:
     visible = visible_networks(call.services.ports, call.context) if call.allowed("get_network") else ()
     return [
         {"id": each.id, "name": each.name, "routed": each.id == NETWORK_ID} for each in visible if not each.external

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any
 
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
@@ -19,6 +18,8 @@ from jetbridge.model.image import ImageStatus
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.server import Server, TaskState
 from jetbridge.model.volume import VolumeStatus
+from jetbridge.views.backups import BackupIdentity
+from jetbridge.views.restores import RestoreInventory, ServerDataRecord, VolumeDataRecord
 
 
 @dataclass
@@ -95,19 +96,19 @@ def _lacks_file(call: Call, image_id: str) -> bool:
     return not Snapshots(call.services.settings, call.services.images).has_data(call.context, image_id)
 
 
-def inventory(call: Call) -> dict[str, Any]:
+def inventory(call: Call) -> RestoreInventory:
     """Return the body of ``GET /restores``."""
     with call.services.database.read() as conn:
         all_servers, all_volumes = servers.find(conn, ServerFilter()), volumes.all_without_metadata(conn)
         results, deleted = backups.all_records(conn), backups.deleted_servers(conn)
     found = survey(call, all_servers, all_volumes)
-    records = [{**each, "state": found.states[each["id"]]} for each in _described(all_servers, all_volumes)]
+    records = list(_records(all_servers, all_volumes, found))
     stored = () if call.services.glance else call.services.images.list()
     images = [each for each in stored if each.status is ImageStatus.ACTIVE and _lacks_file(call, each.id)]
     return {
         "missing": [
-            *({"id": each.id, "kind": "image", "name": each.name} for each in images),
-            *(each for each in records if each["state"] is DataState.MISSING),
+            *(BackupIdentity(id=each.id, kind="image", name=each.name) for each in images),
+            *(each for each in records if each["state"] == DataState.MISSING),
         ],
         "unknown_hosts": found.unknown_hosts,
         "known": list(found.states),
@@ -117,7 +118,9 @@ def inventory(call: Call) -> dict[str, Any]:
     }
 
 
-def _described(all_servers: Sequence[Server], all_volumes: Sequence[LocalVolume]) -> Iterator[dict[str, Any]]:
+def _records(
+    all_servers: Sequence[Server], all_volumes: Sequence[LocalVolume], found: Survey
+) -> Iterator[ServerDataRecord | VolumeDataRecord]:
     for server in all_servers:
         yield {
             "id": server.uuid,
@@ -128,6 +131,7 @@ def _described(all_servers: Sequence[Server], all_volumes: Sequence[LocalVolume]
             "flavor": server.flavor.name,
             "is_shelved": server.host is None and server.launched_at is not None,
             "shelved_image": server.shelved_image,
+            "state": found.states[server.uuid],
         }
     devices = {device.volume_id: (each.uuid, device.boots) for each in all_servers for device in each.attached_volumes}
     for volume in all_volumes:
@@ -136,12 +140,13 @@ def _described(all_servers: Sequence[Server], all_volumes: Sequence[LocalVolume]
             "id": volume.id,
             "kind": Kind.VOLUME,
             "name": volume.name,
-            "created_at": _time(volume.created_at),
+            "created_at": _time(volume.created_at) if volume.created_at else None,
             "size_gb": volume.size_gb,
             "server_id": server_id,
             "boots": boots,
+            "state": found.states[volume.id],
         }
 
 
-def _time(moment: datetime | None) -> str | None:
-    return None if moment is None else f"{moment:%Y-%m-%dT%H:%M:%S.%fZ}"
+def _time(moment: datetime) -> str:
+    return f"{moment:%Y-%m-%dT%H:%M:%S.%fZ}"

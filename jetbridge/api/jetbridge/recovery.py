@@ -266,41 +266,64 @@ def _from_note(call: Call, note: ServerNote) -> Server:
 def _spec_for(call: Call, disk: UnusedDisk, server: Server, choices: Choices, is_new: bool) -> RequestSpec:
     """Return the request for the server as it was with this disk: it may have been resized or rebuilt since."""
     disk_spec = request_specs.from_json(disk.note.spec) if disk.note else None
-    flavor = disk_spec.flavor if disk_spec and disk.server == server.uuid else server.flavor
+    flavor = server.flavor
+    if disk_spec is not None and disk.server == server.uuid:
+        flavor = disk_spec.flavor
     with call.services.database.read() as conn:
-        spec = (
-            RequestSpec(server.uuid, server.project_id, flavor, None)
-            if is_new
-            else request_specs.get(conn, server.uuid)
-        )
+        if is_new:
+            spec = RequestSpec(server.uuid, server.project_id, flavor, None)
+        else:
+            spec = request_specs.get(conn, server.uuid)
         if choices.flavor is not None:
-            flavor = _flavor(call, conn, choices.flavor)
-            earlier = (disk_spec or spec).flavor
-            image_gb = 0 if flavor.root_gb else earlier.own_root_disk_gb
-            flavor = replace(flavor, image_gb=image_gb, volume_backed=earlier.volume_backed)
-        if disk_spec is not None and disk_spec.flavor.grown_gb:
-            flavor = flavor.grown_to(disk_spec.flavor.root_gb)
+            flavor = _chosen_flavor(call, conn, choices.flavor, earlier=(disk_spec or spec).flavor)
         host = compute_nodes.of_host(conn, choices.to_host).host if choices.to_host else None
+    if disk_spec is not None and disk_spec.flavor.grown_gb:  # a grown disk keeps its size with any flavor
+        flavor = flavor.grown_to(disk_spec.flavor.root_gb)
+
+    spec = _with_system_of(call, disk, disk_spec, spec)
+    # A recorded server keeps its shares, unless the controller wrote the note for that same server.
+    is_own_note = disk.verified and disk.server == server.uuid
+    if disk_spec is not None and (is_new or is_own_note):
+        spec = noted_changes.with_shares(spec, disk_spec)
+
+    is_unplaced = host is None and server.host is None and choices.server is None
+    if is_unplaced and _must_stay(call, disk, spec):
+        host = disk.host
+    spec = next_spec(call, server, spec, flavor=flavor, host=host)
+
+    if _returns_released(call, disk, server, spec, asked=choices.released, is_new=is_new):
+        return reduced(spec, Footprint.DISKS_ONLY, ())
+    return spec
+
+
+def _with_system_of(call: Call, disk: UnusedDisk, disk_spec: RequestSpec | None, spec: RequestSpec) -> RequestSpec:
+    """Give the request the image, the CDs and the firmware that the system on the disk ran with."""
+    ran_with = None
     if disk_spec is not None:
         spec = replace(spec, image_ref=disk_spec.image_ref, image_properties=disk_spec.image_properties)
         spec = replace(spec, cds=_trusted_cds(disk, disk_spec))
-    if disk_spec is not None and (is_new or (disk.verified and disk.server == server.uuid)):
-        spec = noted_changes.with_shares(spec, disk_spec)
-    if disk.base not in (None, spec.image_ref):
-        base = _image(call, str(disk.base))
-        spec = replace(spec, image_ref=disk.base, image_properties=base.properties if base else spec.image_properties)
-    if ran_with := disk_spec and firmware.recorded(disk_spec.image_properties):
+        ran_with = firmware.recorded(disk_spec.image_properties)
+    # The root disk can be read only over its own base, whatever the note or the database says.
+    if disk.base is not None and disk.base != spec.image_ref:
+        spec = replace(spec, image_ref=disk.base)
+        if base := _image(call, disk.base):
+            spec = replace(spec, image_properties=base.properties)
+    if ran_with:  # last, because the base's properties may have replaced it
         spec = firmware.with_firmware(spec, ran_with)
-    spec = replace(spec, prefers_uefi=False)
-    if host is None and server.host is None and choices.server is None and _must_stay(call, disk, spec):
-        host = disk.host
-    spec = next_spec(call, server, spec, flavor=flavor, host=host)
-    if choices.released and not is_new:
+    return replace(spec, prefers_uefi=False)  # the firmware of an installed system is not chosen again
+
+
+def _returns_released(
+    call: Call, disk: UnusedDisk, server: Server, spec: RequestSpec, *, asked: bool, is_new: bool
+) -> bool:
+    """Return whether the server gets only its disks. Raises ``Invalid`` if it would lose a passed drive by that."""
+    if is_new:
+        return asked or was_released(disk, spec)
+    if asked:
         with call.services.database.read() as conn:
             if mobility.has_drive(conn, server):
                 raise Invalid(f"Server {server.uuid} has a passed drive, which it would lose. Leave out `released`.")
-    is_released = choices.released or (is_new and was_released(disk, spec))
-    return reduced(spec, Footprint.DISKS_ONLY, ()) if is_released else spec
+    return asked
 
 
 def _trusted_cds(disk: UnusedDisk, spec: RequestSpec) -> Cds:
@@ -322,11 +345,14 @@ def was_released(disk: UnusedDisk, spec: RequestSpec) -> bool:
     )
 
 
-def _flavor(call: Call, conn: Connection, key: str) -> Flavor:
+def _chosen_flavor(call: Call, conn: Connection, key: str, *, earlier: Flavor) -> Flavor:
+    """Return the flavor with this name or ID, for the root disk that the ``earlier`` one had."""
     named = [
         each for each in flavors.find(conn, is_public=None, project_id=None, include_disabled=False) if each.name == key
     ]
-    return requested_flavor(call, conn, named[0].flavorid if named else key)
+    flavor = requested_flavor(call, conn, named[0].flavorid if named else key)
+    image_gb = 0 if flavor.root_gb else earlier.own_root_disk_gb  # a flavor without a disk size takes the disk's
+    return replace(flavor, image_gb=image_gb, volume_backed=earlier.volume_backed)
 
 
 def _image(call: Call, image_id: str) -> Image | None:

@@ -14,7 +14,6 @@ from functools import partial
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Query, Request, Response
-from fastapi.responses import JSONResponse
 
 from jetbridge import limits
 from jetbridge.api.call import Call, ComputeCall
@@ -26,6 +25,7 @@ from jetbridge.api.jetbridge.restored_servers import Draft
 from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, in_thread, temporary_image
 from jetbridge.api.jetbridge.volume_imports import checked_name
 from jetbridge.api.policy import needs
+from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import (
     backups,
     block_devices,
@@ -48,6 +48,7 @@ from jetbridge.model.server import Server, VmState
 from jetbridge.model.volume import VolumeStatus
 from jetbridge.model.workflow import Update
 from jetbridge.steps import gate, restores, workflows
+from jetbridge.views.restores import RestoredStart, RestoreInventory, RestoreWarnings
 from jetbridge.volume import hosts
 
 router = APIRouter(prefix=f"{PREFIX}/restores", dependencies=[needs("jetbridge:backups:restore")])
@@ -66,8 +67,8 @@ class _Wanted:
     owner: tuple[str, str] | None
 
 
-@router.get("")
-def index(call: ComputeCall) -> Any:
+@router.get("", **returns(RestoreInventory))
+def index(call: ComputeCall) -> RestoreInventory:
     """List the images, servers and volumes whose data is ``missing``.
 
     ``records`` has every server and volume with the ``state`` of its data, and ``deleted`` the IDs of deleted ones.
@@ -76,7 +77,7 @@ def index(call: ComputeCall) -> Any:
     return lost_data.inventory(call)
 
 
-@router.post("", status_code=204)
+@router.post("", **returns(RestoreWarnings, or_nothing=True))
 async def create(
     request: Request,
     call: ComputeCall,
@@ -86,7 +87,7 @@ async def create(
     newer: bool = False,
     project_id: Name | None = None,
     user_id: Name | None = None,
-) -> Response:
+) -> RestoreWarnings | Response:
     """Restore the server and the volumes from the archive in the body. Respond when that has ended.
 
     ``newer`` says that the archive is newer than the database. The server then gets its flavor, and those of its volumes
@@ -99,10 +100,12 @@ async def create(
         raise Invalid("Give project_id together with user_id, and attach together with server.")
     wanted = _Wanted(server, volume, attach, newer, (project_id, user_id) if project_id and user_id else None)
     warnings = await in_thread(call, request, partial(_restore, call, wanted))
-    return JSONResponse({"warnings": warnings}) if warnings and newer else Response(status_code=204)
+    if warnings and newer:
+        return {"warnings": list(warnings)}
+    return Response(status_code=204)
 
 
-@router.delete("/attachments/{volume_id}", status_code=204)
+@router.delete("/attachments/{volume_id}", **returns_nothing())
 def detach(call: ComputeCall, volume_id: Uuid) -> None:
     """Take a volume from its server in any state, if that is shelved or has lost its disks. The volume is kept."""
     with call.services.database.read() as conn:
@@ -126,8 +129,8 @@ def detach(call: ComputeCall, volume_id: Uuid) -> None:
     call.services.database.write(write)
 
 
-@router.get("/servers/{key}")
-def start_refusal(call: ComputeCall, key: str) -> Any:
+@router.get("/servers/{key}", **returns(RestoredStart))
+def start_refusal(call: ComputeCall, key: str) -> RestoredStart:
     """Return why a restored server would not start now, as ``refusal``. That is null if it would start or wait."""
     return {"refusal": restored_disks.start_refusal(call, find_server(call.services, call.context, key).uuid)}
 

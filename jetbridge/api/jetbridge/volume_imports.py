@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
 
 from pydantic import TypeAdapter, ValidationError
 
@@ -17,6 +16,7 @@ from jetbridge.formats import archive
 from jetbridge.model.firmware import recorded, with_property
 from jetbridge.model.volume import NewVolume, Volume, VolumeStatus
 from jetbridge.quota import volumes as volume_quotas
+from jetbridge.views.archives import ImportedVolume
 
 _NAME = TypeAdapter[str | None](Description | None)
 
@@ -30,7 +30,7 @@ def wanted(manifest: archive.Manifest, options: ImportOptions) -> archive.Member
     )
 
 
-def create(call: Call, reader: archive.Reader, options: ImportOptions, only_check: bool) -> dict[str, Any]:
+def create(call: Call, reader: archive.Reader, options: ImportOptions, only_check: bool) -> ImportedVolume:
     """Return when the volume has its data."""
     call.require("volume:create")
     member = wanted(reader.manifest, options)
@@ -42,7 +42,7 @@ def create(call: Call, reader: archive.Reader, options: ImportOptions, only_chec
     with call.services.database.read() as conn:  # before the upload, which may take hours
         volume_quotas.admit_new(conn, call.services.settings, call.context.project, [member.volume.size_gb])
     warnings = name_clashes(call, None, [name])
-    result = {
+    result: ImportedVolume = {
         "kind": "volume",
         "id": None,
         "name": name,
