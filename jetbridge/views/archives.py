@@ -1,6 +1,6 @@
 """A server or volume as one file: its export, its import and its fingerprint."""
 
-from typing import Literal, NotRequired
+from typing import Literal, NotRequired, final
 
 from typing_extensions import TypedDict
 
@@ -22,6 +22,7 @@ class ExportResult(TypedDict):
     export: ExportView
 
 
+@final
 class ImportedServer(TypedDict):
     """``id`` is null after a mere check. Only a restored server has ``cannot_start``, which is null if it runs or waits."""
 
@@ -38,6 +39,7 @@ class ImportedServer(TypedDict):
     cannot_start: NotRequired[str | None]
 
 
+@final
 class ImportedVolume(TypedDict):
     """After a mere check, ``id`` is null and there is no ``status``."""
 

@@ -1,5 +1,7 @@
 """The servers, volumes and images whose data a restore can bring back."""
 
+from typing import final
+
 from typing_extensions import TypedDict
 
 from jetbridge.views.backups import BackupIdentity
@@ -13,12 +15,14 @@ class DataRecord(BackupIdentity):
     state: str
 
 
+@final
 class ServerDataRecord(DataRecord):
     flavor: str
     is_shelved: bool
     shelved_image: str | None
 
 
+@final
 class VolumeDataRecord(DataRecord):
     """``server_id`` has the volume, and ``boots`` from it."""
 

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import shutil
 
-from jetbridge.cli.machine.backups.night import BACKUPS
 from tests.long.facts import Server
 from tests.long.fleet import ADMIN, FLAVORS, HOSTS, MEMBERS
-from tests.long.repository import Backups
+from tests.long.repository import BACKUPS, Backups
 from tests.long.scene import Scene
 from tests.long.situations import situation
 from tests.long.volumes import VOLUMES

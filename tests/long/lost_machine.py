@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import shutil
 
-from jetbridge.cli.machine.backups.night import BACKUPS
 from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from jetbridge.virt.simulated.disks import as_image
@@ -14,7 +13,7 @@ from tests.long.facts import Server
 from tests.long.fleet import ADMIN, FLAVORS, HOSTS, MEMBERS
 from tests.long.lost_host import built, small_flavors, work
 from tests.long.members import UNLISTED, WEIGHTS
-from tests.long.repository import Backups
+from tests.long.repository import BACKUPS, Backups
 from tests.long.scene import Scene
 from tests.long.situations import situation
 from tests.system import foreign

@@ -15,12 +15,13 @@ from dataclasses import dataclass
 from datetime import UTC
 
 from jetbridge.cli.machine.backups.everything import Outcome, Restore
-from jetbridge.cli.machine.backups.night import BACKUPS
 from jetbridge.cli.machine.backups.restic import ARCHIVE, Snapshot
 from jetbridge.cli.machine.backups.site import opened
 from jetbridge.db.clock import utcnow
 from tests.long.fleet import ADMIN, PASSWORD
 from tests.long.scene import Scene
+
+BACKUPS = "/jetbridge/v1/backups"
 
 
 @dataclass(frozen=True)

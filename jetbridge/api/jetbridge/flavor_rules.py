@@ -134,7 +134,7 @@ def _store(conn: Connection, before: Flavor, after: Flavor, existing: Sequence[S
 
 def _differs(conn: Connection, server: Server, flavor: Flavor) -> bool:
     """Return whether ``existing`` would change a limit of the server. The flavor's wait reaches it anyway."""
-    pending: Literal["released", "shelved"] = stored_rules.pending(conn, server.uuid)
+    pending = stored_rules.pending(conn, server.uuid)
     coming = pending.keys if pending and pending.is_for(server.flavor) else keys_of(server.flavor)
     present, wanted = (values_of(turn_rules.effect(conn, server, keys)[0]) for keys in (coming, keys_of(flavor)))
     return present["time_limit"] != wanted["time_limit"] or present["idle_limit"] != wanted["idle_limit"]

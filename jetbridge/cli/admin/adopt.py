@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated, cast
 
 import typer
 
-from jetbridge.cli.admin.disk_recovery import PATH
 from jetbridge.cli.admin.unused_disks import REQUEST_SECONDS
 from jetbridge.cli.shared.failures import UNREACHABLE, CliError
 from jetbridge.cli.shared.options import Json
@@ -17,17 +16,22 @@ from jetbridge.cli.shared.output import cell, note, print_json, print_table, war
 from jetbridge.cli.shared.progress import POLL_SECONDS, progress_bar, wait_for_action
 from jetbridge.cli.shared.prompts import confirm
 from jetbridge.cli.shared.service import Service, with_service
-from jetbridge.client.resources import COMPUTE
 from jetbridge.client.waiting import failure
 from jetbridge.reasons import counted
+from jetbridge.views.adoption import AdoptionChange, AdoptionPlan
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.servers import ServerView
 
-PLAN = "/jetbridge/v1/adoption-plan"
 _STARTS = {"running": "os-start", "running-without-gpus": "jetbridge:startWithoutGpus"}
 
-Item = dict[str, Any]
+
+class Item(AdoptionChange, total=False):
+    """A change with the result of its adoption, once that was tried."""
+
+    adopted: bool
+    error: str
 
 
 @with_service
@@ -56,8 +60,8 @@ def adopt(
 
     client = service.connect()
     client.seconds = REQUEST_SECONDS
-    plan = client.post(PLAN, {})
-    items: list[Item] = plan["changes"]
+    plan = client.adoption.plan()
+    items = items_of(plan)
     show(plan, as_json)
     if items and not dry_run:
         carry_out(client, items, yes=yes)
@@ -69,6 +73,11 @@ def adopt(
         print(f"adopted {counted(len(items), 'change')}")
 
 
+def items_of(plan: AdoptionPlan) -> list[Item]:
+    """Return the plan's own changes, to which ``carry_out`` adds their results."""
+    return cast("list[Item]", plan["changes"])
+
+
 def carry_out(client: Client, items: list[Item], *, yes: bool) -> None:
     """Ask, and adopt the items. Each gets ``adopted`` or an ``error``."""
     restarts = counted(sum(bool(item.get("restarts")) for item in items), "guest")
@@ -77,7 +86,7 @@ def carry_out(client: Client, items: list[Item], *, yes: bool) -> None:
     _Adoption(client).run(items)
 
 
-def show(plan: Mapping[str, Any], as_json: bool) -> None:
+def show(plan: AdoptionPlan, as_json: bool) -> None:
     """Print the plan's changes, unless the caller prints JSON, and its warnings."""
     if not as_json:
         columns = ("KIND", "NAME", "SINCE THE BACKUP", "AFTERWARDS", "RESTARTS")
@@ -88,15 +97,15 @@ def show(plan: Mapping[str, Any], as_json: bool) -> None:
         warn(f"server {cell(each['name'])}: {cell(each['text'])}")
     for host, reason in plan["unseen"].items():
         warn(f"the changes on host {cell(host)} may be missing: {cell(reason)}")
-    for each in plan["skipped"]:
-        note(f"disk {cell(each['disk'])} is left alone: it may not be the one last in use. See `jetbridge disks`")
+    for skipped in plan["skipped"]:
+        note(f"disk {cell(skipped['disk'])} is left alone: it may not be the one last in use. See `jetbridge disks`")
 
 
-def _row(item: Item) -> tuple[str | None, ...]:
+def _row(item: AdoptionChange) -> tuple[str | None, ...]:
     return item["kind"], item["name"] or item["id"], _what(item), item["goal"], "yes" if item.get("restarts") else "no"
 
 
-def _what(item: Item) -> str:
+def _what(item: AdoptionChange) -> str:
     place = f" on {item['host']}" if item["host"] else ""
     texts = {
         "moved": f"moved from {item['recorded_host']} to {item['host']}",
@@ -119,10 +128,10 @@ class _Adoption:
         is_outdated = False
         for item in items:
             if is_outdated and item["change"] != "detached":
-                self.client.post(PLAN, {})  # the hosts then record the guests that have these volumes now
+                self.client.adoption.plan()  # the hosts then record the guests that have these volumes now
             self._attempt(item, self._record)
             is_outdated = item["change"] == "detached"
-        self.client.post(PLAN, {})  # likewise, and they offer the devices that the stopped guests had
+        self.client.adoption.plan()  # likewise, and they offer the devices that the stopped guests had
         for item in (each for each in items if each["adopted"] and each["goal"] in _STARTS):
             self._attempt(item, self._start)
 
@@ -133,22 +142,23 @@ class _Adoption:
         except CliError as error:
             if error.code == UNREACHABLE:
                 raise
-            item.update(adopted=False, error=error.message)
+            item.update({"adopted": False, "error": error.message})
             warn(f"{item['kind']} {cell(item['name'] or item['id'])}: {cell(error.message)}")
 
     def _record(self, item: Item) -> None:
         if item["volume"]:
-            self.client.send("DELETE", f"{COMPUTE}/servers/{item['id']}/os-volume_attachments/{item['volume']}", {})
+            self.client.servers.detach_volume(item["id"], item["volume"])
         elif item["change"] == "grown":
-            self.client.send("PUT", f"/jetbridge/v1/servers/{item['id']}/root-disk", {}, {"size_gb": item["size_gb"]})
+            assert item["size_gb"] is not None
+            self.client.servers.grow_disk(item["id"], item["size_gb"])
         elif item["change"] == "shelved":
-            self.client.post(f"/jetbridge/v1/servers/{item['id']}/adopt-shelve", {})
+            self.client.adoption.adopt_shelve(item["id"])
             with progress_bar(f"shelving server {cell(item['name'])}") as show:
                 wait_for_action(self.client, item["id"], "shelve", show)
         elif item["disk"] is None:
             self._release(item)
             if item["flavor"]:
-                self.client.post(f"/jetbridge/v1/servers/{item['id']}/adopt-flavor", {})
+                self.client.adoption.adopt_flavor(item["id"])
         elif not item["may_release"]:
             if not item.get("restarts") or self._refusal_on_own_host(item):
                 self._recover(item)
@@ -169,11 +179,12 @@ class _Adoption:
             return error.message
         return None
 
-    def _recover(self, item: Item, **choices: object) -> None:
-        from jetbridge.client.session import segment
-
-        body = {"host": item["host"], "accept": item["risks"], **choices}
-        if server := self.client.post(f"{PATH}/{segment(item['disk'])}/recover", body)["server"]:
+    def _recover(self, item: Item, *, to_host: str | None = None, released: bool = False) -> None:
+        assert item["disk"] is not None
+        begun = self.client.disks.recover(
+            item["disk"], host=item["host"], accept=item["risks"], to_host=to_host, released=released
+        )
+        if server := begun["server"]:
             with progress_bar(f"adopting server {cell(item['name'] or server)}") as show:
                 wait_for_action(self.client, server, "recoverDisk", show)
 
@@ -193,25 +204,24 @@ class _Adoption:
         while self._cleaner_runs(item["host"]):  # the devices that its guest had count as used
             time.sleep(POLL_SECONDS)
         try:
-            self._act(item, _STARTS[item["goal"]])
+            self._act(item, _STARTS[str(item["goal"])])
         except CliError as error:
             raise CliError(f"it is adopted, but did not start: {error.message}", error.code) from None
 
-    def _cleaner_runs(self, host: str) -> bool:
-        devices = self.client.get("/jetbridge/v1/devices", host=host)["devices"]
+    def _cleaner_runs(self, host: str | None) -> bool:
+        devices = self.client.devices.list(host=host)
         return any(each["cleaning"] and each["cleaning"]["state"] == "running" for each in devices)
 
     def _act(self, item: Item, action: str) -> None:
         """Run an action until it ends, or waits in the queue. Raises ``CliError``."""
-        path = f"{COMPUTE}/servers/{item['id']}"
-        self.client.post(f"{path}/action", {action: None})
+        self.client.servers.action(item["id"], {action: None})
         while self._server(item)["task_state"] is not None:
-            if any(each["server_id"] == item["id"] for each in self.client.get("/jetbridge/v1/queue")["queue"]):
+            if self.client.queue.entry(item["id"]):
                 note(f"server {cell(item['name'])} waits in the queue")
                 return
             time.sleep(POLL_SECONDS / 5)
-        if error := failure(self.client.get(f"{path}/os-instance-actions")["instanceActions"][0]):
+        if error := failure(self.client.servers.history(item["id"], limit=1)[0]):
             raise error
 
-    def _server(self, item: Item) -> Any:
-        return self.client.get(f"/jetbridge/v1/servers/{item['id']}")["server"]
+    def _server(self, item: Item) -> ServerView:
+        return self.client.servers.show(item["id"])

@@ -2,29 +2,45 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from functools import partial
+from typing import TYPE_CHECKING, Any, TypedDict
 
 import typer
 
 from jetbridge.cli.shared.failures import UNREACHABLE, CliError
+from jetbridge.cli.shared.progress import progress_bar, wait_for_action
+from jetbridge.views.disks import DiskRecovery, SkippedDisk, UnusedDiskView
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
 
-PATH = "/jetbridge/v1/disks"
+
+class RecoveredServer(DiskRecovery):
+    """``status`` is that of the server that has got the disk."""
+
+    status: str
 
 
-def unused_disks(client: Client, host: str | None) -> list[dict[str, Any]]:
+class Failed(SkippedDisk):
+    error: str
+
+
+class Summary(TypedDict):
+    recovered: list[DiskRecovery]
+    failed: list[Failed]
+    skipped: list[SkippedDisk]
+
+
+def unused_disks(client: Client, host: str | None) -> list[UnusedDiskView]:
     """Return the unused disks, and warn if a host cannot report its own."""
     from jetbridge.cli.shared.output import cell, warn
     from jetbridge.reasons import some
 
-    listing = client.get(PATH, host=host)
+    listing = client.disks.unused(host)
     if down := listing.get("down_hosts"):
         warn(f"the disks of hosts that are down may not be listed: {cell(some(down, 10))}. See `jetbridge status`")
-    return list(listing["disks"])
+    return listing["disks"]
 
 
 @dataclass(frozen=True)
@@ -36,13 +52,20 @@ class Recovery:
     dry_run: bool
     quiet: bool
 
-    def one(self, disk: str, choices: Mapping[str, str | None]) -> dict[str, Any]:
+    def one(
+        self,
+        disk: str,
+        host: str | None,
+        *,
+        server: str | None = None,
+        flavor: str | None = None,
+        to_host: str | None = None,
+    ) -> DiskRecovery:
         from jetbridge.cli.shared.output import cell, note, warn
         from jetbridge.cli.shared.prompts import confirm
-        from jetbridge.client.session import segment
 
-        path = f"{PATH}/{segment(disk)}/recover"
-        plan: dict[str, Any] = self.client.post(path, {**choices, "dry_run": True})
+        recover = partial(self.client.disks.recover, disk, host=host, server=server, flavor=flavor, to_host=to_host)
+        plan = recover(dry_run=True)
         for text in plan["unverified"]:
             note(f"only host {plan['host']} says that {cell(text)}")
         for text in (*plan["warnings"], *plan["risks"]):
@@ -56,24 +79,25 @@ class Recovery:
                 f"disk {disk} was not recovered",
                 "Go on?" if plan["kind"] == "volume-copy" else f"Trust host {plan['host']} with this?",
             )
-        result: dict[str, Any] = self.client.post(path, {**choices, "accept": plan["risks"]})
+        result = recover(accept=plan["risks"])
         if result["server"] is None:
             noun = "volume" if result["kind"].startswith("volume") else "image"
             self._print(f"{noun} {disk.partition('.')[0]} is in the {noun} list again")
             return result
-        server = self._wait(disk, result["server"])
-        self._print(f"server {cell(server['name'])} has disk {disk} and is {server['status']}")
-        return {**result, "status": server["status"]}
+        owner = self._wait(disk, result["server"])
+        self._print(f"server {cell(owner['name'])} has disk {disk} and is {owner['status']}")
+        return RecoveredServer(**result, status=owner["status"])
 
-    def all(self, host: str | None) -> dict[str, Any]:
+    def all(self, host: str | None) -> Summary:
         """Recover one disk after another, so that each guest frees its devices for its own server."""
         from jetbridge.cli.shared.output import cell, note, warn
 
         found = unused_disks(self.client, host)
-        recovered, failed = [], []
+        recovered = []
+        failed: list[Failed] = []
         for disk in sorted((each for each in found if each["latest"]), key=_order):
             try:
-                recovered.append(self.one(disk["id"], {"host": disk["host"]}))
+                recovered.append(self.one(disk["id"], disk["host"]))
             except (CliError, typer.Exit) as error:
                 if isinstance(error, CliError) and error.code == UNREACHABLE:
                     raise
@@ -91,23 +115,21 @@ class Recovery:
             "skipped": [{"disk": each["id"], "host": each["host"]} for each in skipped],
         }
 
-    def _wait(self, disk: str, server_id: str) -> Any:
-        from jetbridge.cli.shared.progress import progress_bar, wait_for_action
-        from jetbridge.client.resources import COMPUTE
+    def _wait(self, disk: str, server_id: str) -> dict[str, Any]:
 
         with progress_bar(f"recovering {disk} into server {server_id}") as show:
             wait_for_action(self.client, server_id, "recoverDisk", show)
-        return self.client.get(f"{COMPUTE}/servers/{server_id}")["server"]
+        return self.client.servers.details(server_id)
 
     def _print(self, text: str) -> None:
         if not self.quiet:
             print(text, flush=True)
 
 
-def _order(disk: Mapping[str, Any]) -> tuple[bool, bool, bool]:
+def _order(disk: UnusedDiskView) -> tuple[bool, bool, bool]:
     """A server needs its images and volumes, and a snapshot its volume. Running guests get the first choice of devices."""
     return disk["server"] is not None, disk["snapshot_of"] is not None, disk["guest"] not in ("running", "paused")
 
 
-def _label(disk: Mapping[str, Any]) -> str:
+def _label(disk: UnusedDiskView) -> str:
     return f"disk {disk['id']}" + (f" of host {disk['host']}" if disk["host"] else "")

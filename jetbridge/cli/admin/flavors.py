@@ -115,7 +115,7 @@ def rules(
     if differing:
         note(f"{differing} of its servers have other limits. --existing changes those too")
     if "wait" in values:
-        queued = client.get("/jetbridge/v1/queue")["queue"]
+        queued = client.queue.list()
         if waiting := sum(one["flavor"] == result["flavor"]["name"] for one in queued):
             note(f"the wait stays as it was for {counted(waiting, 'request')} in `jetbridge queue`")
 

@@ -15,13 +15,13 @@ import time
 from collections.abc import Callable
 from contextlib import ExitStack
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING, Final
 
 import typer
 
 from jetbridge.cli.member.delete import remove
 from jetbridge.cli.member.launch_choices import Choices
-from jetbridge.cli.shared import own_servers, watch
+from jetbridge.cli.shared import watch
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.output import cell, note, warn
 from jetbridge.cli.shared.sentences import refusal
@@ -34,10 +34,14 @@ from jetbridge.model.recipe_report import FIRST_LINE_WITHIN
 from jetbridge.model.recipes import NVIDIA
 from jetbridge.virt.in_guest.shell import program
 
-_COMPUTE = "/compute/v2.1"
+if TYPE_CHECKING:
+    from jetbridge.views.images import ImagePublication
+    from jetbridge.views.launch import LaunchImage
+
+_END_SIGNALS = (signal.SIGTERM,) if sys.platform == "win32" else (signal.SIGTERM, signal.SIGHUP)
 _FAMILIES = ("gpu", "amd", "intel", "gpu-legacy")
 """In the order in which a fleet's GPUs get the default."""
-_NO_CLOUD_IMAGES = ("prepared", "snapshot", "builtin", "iso")
+_NO_CLOUD_IMAGES: Final = ("prepared", "snapshot", "builtin", "iso")
 _STEPS = {
     "gpu-driver": "Installing the GPU's driver. That takes some minutes.",
     "jupyter": "Installing JupyterLab.",
@@ -95,7 +99,7 @@ class Preparation:
         self._network = choices.network(request.network)
         self._id = f"prepare-image-{secrets.token_hex(4)}"  # names the server, its flavor and its snapshot
 
-    def run(self) -> Any:
+    def run(self) -> ImagePublication:
         """Return the service's view of the public image, and of those that it replaces."""
         source = self.base["name"] or self.base["id"]
         watch.tell(f"Preparing the public image {self.name} from {source}, for the {name_of(self.card)}.")
@@ -103,15 +107,16 @@ class Preparation:
         self._delete_leftovers()
         with ExitStack() as undo:
             # SIGTERM and a closed terminal act like Ctrl-C, so that the server is deleted.
-            for number in (signal.SIGTERM, signal.SIGHUP):
+            for number in _END_SIGNALS:
                 undo.callback(signal.signal, number, signal.signal(number, signal.default_int_handler))
             undo.callback(self._clean_up)
             server = self._create_server()
             progress = self._wait_for_guest(server)
             self._check_driver(progress)
             snapshot = self._take_snapshot(server)
-            facts = {"card": self.card, "driver": progress.driver, "modules": progress.modules}
-            return self._client.post(f"/jetbridge/v1/images/{snapshot}/publish-prepared", facts)
+            return self._client.images.publish_prepared(
+                snapshot, card=self.card, driver=progress.driver, modules=progress.modules
+            )
 
     def other_cards(self) -> list[str]:
         """Return a card of each other kind of driver that the flavors need, and no prepared image has."""
@@ -135,7 +140,7 @@ class Preparation:
         request = self._request
         size = {"vcpus": request.cpus, "ram": request.ram, "disk": request.disk}
         flavor = {"id": self._id, "name": self._id, **size, "os-flavor-access:is_public": False}
-        self._client.post(f"{_COMPUTE}/flavors", {"flavor": flavor | {"description": self._purpose}}, version="2.55")
+        self._client.flavors.create(flavor | {"description": self._purpose})
         consent = f"accept-{NVIDIA.name}" if is_nvidia(self.card) else ""
         script = program("prepare-image.sh", root="", card=self.card, consent=consent, recipes=recipes.SCRIPT)
         body = {
@@ -146,19 +151,19 @@ class Preparation:
             "metadata": {recipes.RECIPES_KEY: recipes.NONE, SERVER_KEY: self.name},
             "user_data": base64.b64encode(script.encode()).decode(),
         }
-        uuid = self._client.post(own_servers.SERVERS, {"server": body}, version=own_servers.VERSION)["server"]["id"]
+        uuid = self._client.servers.create(body)
         watch.tell(f"Booting the server {self._id}, which has no GPU. Ctrl-C deletes it.")
         server = watch.until_settled(self._client, uuid, "Waiting for its host.")
         if server["vm_state"] == "error":
             raise refusal(f"{server['fault']} A smaller --cpus, --ram or --disk may fit", server["sentence"])
-        return str(uuid)
+        return uuid
 
     def _wait_for_guest(self, uuid: str) -> Progress:
         """Return the guest's report once it has powered off. Raises ``CliError`` unless that says it is done."""
         began, progress, told = time.monotonic(), Progress(), None
         for server in watch.views(self._client, uuid):
             if server["task_state"] is None:
-                progress = read_progress(self._console(uuid))
+                progress = read_progress(self._client.servers.console_output(uuid))
                 if progress.step != told and progress.step in _STEPS:
                     told = progress.step
                     watch.tell(_STEPS[told])
@@ -176,9 +181,6 @@ class Preparation:
         if not progress.is_done or server["vm_state"] != "stopped":
             raise _failed("the server was stopped before it had finished")
         return progress
-
-    def _console(self, uuid: str) -> str:
-        return str(self._client.post(f"{own_servers.SERVERS}/{uuid}/action", {"os-getConsoleOutput": {}})["output"])
 
     def _check_driver(self, progress: Progress) -> None:
         """Every later server would keep a driver that the recipe took only because a repository was down."""
@@ -202,9 +204,9 @@ class Preparation:
     def _take_snapshot(self, uuid: str) -> str:
         watch.tell("Saving the disk as an image.")
         action = {"createImage": {"name": self._id, "metadata": {SERVER_KEY: self.name}}}
-        image = self._client.post(f"{own_servers.SERVERS}/{uuid}/action", action, version="2.45")["image_id"]
+        image = self._client.servers.action(uuid, action, version="2.45")["image_id"]
         server = watch.until_settled(self._client, uuid, "Still saving.")
-        saved = self._client.get_or_none(f"{_COMPUTE}/images/{image}", "image")
+        saved = self._client.images.snapshot_or_none(image)
         if saved is None or saved["status"] != "ACTIVE":
             raise _failed(f"the disk could not be saved. {server['fault'] or 'See the log of the service'}")
         return str(image)
@@ -227,19 +229,19 @@ class Preparation:
 
     def _delete_parts(self, is_meant: Callable[[str], bool]) -> set[str]:
         """Delete the servers, snapshots and flavors with such a name that are marked for this image. Return their names."""
-        client, version = self._client, {"OpenStack-API-Version": "compute 2.55"}
+        client = self._client
         deleted = set()
-        for server in client.get(f"{own_servers.SERVERS}/detail", name="^prepare-image-", all_tenants="1")["servers"]:
+        for server in client.servers.search(detail=True, name="^prepare-image-", all_tenants="1"):
             if is_meant(server["name"]) and server["metadata"].get(SERVER_KEY) == self.name:
                 remove(client, server["id"])
                 deleted.add(server["name"])
-        for image in client.get(f"{_COMPUTE}/images/detail", type="snapshot")["images"]:
+        for image in client.images.snapshots():
             if is_meant(image["name"] or "") and image["metadata"].get(SERVER_KEY) == self.name:
-                client.send("DELETE", f"{_COMPUTE}/images/{image['id']}", {})
+                client.images.delete_snapshot(image["id"])
                 deleted.add(image["name"])
-        for flavor in client.send("GET", f"{_COMPUTE}/flavors", {"is_public": "false"}, None, version)["flavors"]:
+        for flavor in client.flavors.details(is_public=False):
             if is_meant(flavor["name"]) and flavor["description"] == self._purpose:
-                client.send("DELETE", f"{_COMPUTE}/flavors/{flavor['id']}", {})
+                client.flavors.delete(flavor["id"])
                 deleted.add(flavor["name"])
         return deleted
 
@@ -252,7 +254,7 @@ def _failed(cause: str) -> CliError:
     return CliError(f"no image was made: {cause}")
 
 
-def _base_image(choices: Choices, key: str | None) -> Any:
+def _base_image(choices: Choices, key: str | None) -> LaunchImage:
     try:
         base = choices.image(key)
     except CliError as error:  # its advice is an option of `launch`
@@ -285,7 +287,7 @@ def _card(choices: Choices, gpu: str | None) -> str:
         cards = [card for each in flavors for card in each["gpu_ids"]]
     for family in _FAMILIES:
         if of_family := [card for card in cards if family_of(card) == family]:
-            return str(max(of_family))
+            return max(of_family)
     if cards:
         raise CliError(f"no recipe has a driver for the {name_of(cards[0])}", USAGE)
     if gpu is not None:

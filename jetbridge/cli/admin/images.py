@@ -79,7 +79,7 @@ def add(
             if is_truncated(file):
                 raise CliError(f"{source} is incomplete: the qcow2 file ends before its data does. Download it again")
             boot_firmware = firmware.value if firmware else firmware_of(file, image_format)
-            properties = {PROPERTY: boot_firmware} if firmware or boot_firmware == "uefi" else {}
+            properties = {PROPERTY: boot_firmware} if boot_firmware and (firmware or boot_firmware == "uefi") else {}
             boots_both_ways = not properties and boot_loaders((file, image_format)).efi is EfiLoader.DEFAULT
             _upload(client, image_id, file, {"disk_format": image_format, **properties})
     except BaseException:

@@ -8,7 +8,8 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli.admin.devices import Host
-from jetbridge.cli.admin.disk_recovery import PATH, Recovery, unused_disks
+from jetbridge.cli.admin.disk_recovery import Recovery, unused_disks
+from jetbridge.cli.shared import own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json, runs_subcommand
 from jetbridge.cli.shared.service import Service, with_service
@@ -101,13 +102,18 @@ def recover(
     client = service.connect()
     client.seconds = REQUEST_SECONDS
     recovery = Recovery(client, yes=yes, dry_run=dry_run, quiet=as_json)
+    if server:
+        others = own_servers.Others.READ if dry_run else own_servers.Others.CHANGE
+        server = own_servers.resolve(client, server, others, yes=yes).id
     if disk is not None:
-        result = recovery.one(disk, {"host": host, "server": server, "flavor": flavor, "to_host": to_host})
-    else:
-        result = recovery.all(host)
+        result = recovery.one(disk, host, server=server, flavor=flavor, to_host=to_host)
+        if as_json:
+            print_json(result)
+        return
+    summary = recovery.all(host)
     if as_json:
-        print_json(result)
-    if failed := result.get("failed"):
+        print_json(summary)
+    if failed := summary["failed"]:
         raise CliError(f"{len(failed)} of the disks could not be recovered. Fix the cause and repeat the command")
 
 
@@ -130,7 +136,6 @@ def discard(
       jetbridge disks discard instance-0000002a --host gpu001 --yes
     """
     from jetbridge.cli.shared.output import print_json
-    from jetbridge.client.session import segment
 
     if not yes:
         if not sys.stdin.isatty():
@@ -138,8 +143,7 @@ def discard(
         typer.confirm(f"Delete disk {disk} for good?", abort=True, err=True)
     client = service.connect()
     client.seconds = REQUEST_SECONDS
-    parameters = {"force": str(force).lower(), **({"host": host} if host else {})}
-    result = client.send("DELETE", f"{PATH}/{segment(disk)}", parameters)
+    result = client.disks.discard(disk, host=host, force=force)
     if as_json:
         print_json(result)
     else:

@@ -6,15 +6,16 @@ import os
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import ExitStack, contextmanager, suppress
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import ExitStack, contextmanager, redirect_stdout, suppress
 from functools import partial
 from itertools import chain
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, BinaryIO
+from typing import TYPE_CHECKING, Annotated, BinaryIO
 
 import typer
 
+from jetbridge.cli.shared import own_servers
 from jetbridge.cli.shared.extras import require_service
 from jetbridge.cli.shared.failures import FAILURE, USAGE, CliError
 from jetbridge.cli.shared.options import Json
@@ -23,12 +24,13 @@ from jetbridge.cli.shared.transfer import bar, with_progress
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.client.resources.archives import ImportOptions
+    from jetbridge.views.archives import ExportView, ImportedServer
 
 _POLL_SECONDS = 0.05, 1.0  # the first and the longest pause
 _HEAD_BYTES = 2 << 20  # the start of an export, long enough for the largest manifest
 _COPY_SECONDS = 3600  # the service answers only after it has stored or copied the last disk
 _WRITE_BEHIND_BYTES = 32 << 20
-_TAR = {"Content-Type": "application/x-tar"}
 _WITHOUT_OPERATION = ("resized", "shelved_offloaded", "rescued", "error")
 """A server in these states, or one that waits for its start, admits no export operation. It is read as a backup reads it."""
 
@@ -121,7 +123,13 @@ def import_(
     """
 
     client = service.connect()
-    given = {"name": name, "flavor": flavor, "network": network, "key_name": key_name, "share": share}
+    given: dict[str, str | list[str] | None] = {
+        "name": name,
+        "flavor": flavor,
+        "network": network,
+        "key_name": key_name,
+        "share": share,
+    }
     given |= {"security_group": security_group, "project": project}
     options = {key: value for key, value in given.items() if value is not None}
 
@@ -130,34 +138,35 @@ def import_(
         send_import(client, options, size, chunks, as_json=as_json)
 
 
-def check_import(client: Client, options: Mapping[str, Any], head: bytes) -> None:
+def check_import(client: Client, options: ImportOptions, head: bytes) -> None:
     """Raise ``CliError`` if the export that begins with ``head`` would be refused. This also logs in."""
-    reply = client.send("POST", "/jetbridge/v1/imports", {**options, "check": "true"}, headers=_TAR, content=head)
-    if "project" in options and "kind" not in reply["import"]:  # it would ignore the option
+    checked = client.archives.check_import(head, options)
+    if "project" in options and "kind" not in checked:  # it would ignore the option
         raise CliError("the service is too old for --project. Upgrade it")
 
 
 def send_import(
-    client: Client, options: Mapping[str, Any], size: int | None, chunks: Iterable[bytes], *, as_json: bool
+    client: Client, options: ImportOptions, size: int | None, chunks: Iterable[bytes], *, as_json: bool
 ) -> None:
     """Upload an export after ``check_import``, wait for its server, and print the result."""
     from jetbridge.cli.shared.output import cell, note, print_json, warn
 
     client.seconds = max(client.seconds, _COPY_SECONDS)
     content = with_progress("Importing", size, chunks)
-    result = client.send("POST", "/jetbridge/v1/imports", options, headers=_TAR, content=content)["import"]
-    if not (is_volume := result.get("kind") == "volume"):
-        result["status"] = _wait_for_build(client, result)
+    result = client.archives.send_import(content, options)
+    uuid = str(result["id"])
+    # Only a server has a flavor. An earlier service sends no ``kind``.
+    status = _wait_for_build(client, result) if "flavor" in result else result["status"]
     if as_json:
-        print_json(result)
+        print_json({**result, "status": status})
         return
-    if is_volume:
-        print(f"Volume {cell(result['name'])} ({result['id']}) is {result['status']}.")
+    if "flavor" not in result:
+        print(f"Volume {cell(result['name'])} ({uuid}) is {status}.")
     else:
-        print(f"Server {result['name']} ({result['id']}) of flavor {result['flavor']} is {result['status']}.")
+        print(f"Server {result['name']} ({uuid}) of flavor {result['flavor']} is {status}.")
         if reason := result.get("cannot_start"):
             warn(f"It has its data, but cannot start now: {cell(reason)}")
-        elif result["status"] == "BUILD" or (result["status"] == "SHUTOFF" and _is_queued(client, result["id"])):
+        elif status == "BUILD" or (status == "SHUTOFF" and _is_queued(client, uuid)):
             note("It waits for devices. See `jetbridge queue`.")
         _print_left_out(result["left_out"], "backup" if options.get("restore") else "export")
     for warning in result.get("warnings", ()):
@@ -167,19 +176,18 @@ def send_import(
 @contextmanager
 def _download_export(client: Client, server: str, volumes: bool) -> Iterator[tuple[int, Iterator[bytes]]]:
     """Yield the size and data of a server's export. At the end, wait until the server accepts other actions."""
-    from jetbridge.client.session import segment
-
-    shown = client.get(f"/jetbridge/v1/servers/{segment(server)}")["server"]
+    with redirect_stdout(sys.stderr):  # standard output may be the archive, and a question must not write to it
+        shown = own_servers.find(client, server, own_servers.Others.CHANGE)
+    uuid = shown["id"]
     if shown["vm_state"] in _WITHOUT_OPERATION or shown["task_state"] == "powering-on":
         client.seconds = _COPY_SECONDS
-        with client.downloading(f"/jetbridge/v1/servers/{shown['id']}/archive?volumes={volumes}") as download:
+        with client.archives.download_server(uuid, volumes=volumes) as download:
             yield download
         return
-    started = client.post(f"/jetbridge/v1/servers/{segment(server)}/exports", {"volumes": volumes})["export"]
-    path = f"/jetbridge/v1/servers/{started['server_id']}/exports/{started['id']}"
+    export_id = client.archives.begin_export(uuid, volumes=volumes)["id"]
 
-    def state() -> Mapping[str, Any]:
-        found: Mapping[str, Any] = client.get(path)["export"]
+    def state() -> ExportView:
+        found = client.archives.show_export(uuid, export_id)
         if found["error"]:
             raise CliError(f"the export failed: {found['error']}", FAILURE)
         return found
@@ -189,33 +197,31 @@ def _download_export(client: Client, server: str, volumes: bool) -> Iterator[tup
             if (found := state())["state"] == "ready":
                 break
             advance(found["progress"])
-    with client.downloading(f"{path}/file") as download:
+    with client.archives.download_export(uuid, export_id) as download:
         yield download
     next(None for _ in _polls() if not state()["busy"])  # poll until the server's task has ended
 
 
-def _wait_for_build(client: Client, imported: Mapping[str, Any]) -> str:
+def _wait_for_build(client: Client, imported: ImportedServer) -> str:
     """Wait for the server and return its status. If it fails, delete it and raise ``CliError``."""
     from jetbridge.cli.shared.output import note
 
-    uuid = imported["id"]
-    path = f"/compute/v2.1/servers/{uuid}"
-
+    uuid = str(imported["id"])
     for _ in _polls():
-        server = client.get(path)["server"]
+        server = client.servers.details(uuid)
         if server["status"] != "BUILD" or (imported["may_wait"] and _is_queued(client, uuid)):
             break
     if server["status"] != "ERROR" or "cannot_start" in imported:  # a restored server has its data
         return str(server["status"])
-    client.send("DELETE", path, {})
-    next(None for _ in _polls() if client.get_or_none(path, "server") is None)  # poll until it is gone
+    client.servers.delete(uuid)
+    next(None for _ in _polls() if client.servers.details_or_none(uuid) is None)  # poll until it is gone
     if imported["volumes"]:
         note("Volumes that were already imported may be left. Find them with `openstack volume list`, and delete them.")
     raise CliError(f"the imported server could not be started, and was deleted: {server['fault']['message']}", FAILURE)
 
 
 def _is_queued(client: Client, uuid: str) -> bool:
-    waiting = client.get("/jetbridge/v1/queue")["queue"]
+    waiting = client.queue.list()
     return any((each["server_id"], each["state"]) == (uuid, "waiting") for each in waiting)
 
 

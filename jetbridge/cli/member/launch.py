@@ -6,7 +6,7 @@ import base64
 import shlex
 from contextlib import nullcontext, suppress
 from pathlib import Path
-from typing import Annotated, Any, NamedTuple
+from typing import TYPE_CHECKING, Annotated, NamedTuple
 
 import typer
 
@@ -28,6 +28,10 @@ from jetbridge.limits import USER_DATA
 from jetbridge.model.launch import size_of
 from jetbridge.model.time_limit import DURATION_SYNTAX, format_duration
 from jetbridge.model.waiting import WAIT_HINT, parse_wait
+
+if TYPE_CHECKING:
+    from jetbridge.views.launch import LaunchFlavor, LaunchImage
+    from jetbridge.views.servers import ServerView
 
 _RARE = "Rarely needed"
 _MAX_USER_DATA_BYTES = USER_DATA.maximum // 4 * 3
@@ -126,11 +130,11 @@ def launch(
     _check(request)
     client = service.connect()
     choices = Choices(client)
-    is_new = not own_servers.ids_named(client, name)
+    is_new = not client.servers.ids_named(name)
     server = _create(client, choices, request) if is_new else _existing(client, choices, request)
     if not is_new and launch_recipes.add_missing(client, server, choices, recipes):
         if as_json:
-            print_json(own_servers.show(client, server["id"]))
+            print_json(client.servers.show(server["id"]))
         return
     if server["vm_state"] not in ("building", "active") and server["task_state"] is None and not is_new:
         raise CliError(f"that name is taken: {state_and_next_step(server, name)}")
@@ -180,7 +184,7 @@ def _read_user_data(file: Path) -> str:
     return base64.b64encode(data).decode()
 
 
-def _create(client: Client, choices: Choices, request: _Request) -> Any:
+def _create(client: Client, choices: Choices, request: _Request) -> ServerView:
     """Ask the remaining questions, and return the new server's view. Nothing is stored until all are answered."""
     flavor = choices.flavor(request.gpu, request.flavor)
     image = choices.image(request.image, None if request.recipes.driver is False else flavor)
@@ -204,15 +208,14 @@ def _create(client: Client, choices: Choices, request: _Request) -> Any:
         if request.key_name is not None
         else ssh_keys.key_pair(client, request.public_key or ssh_keys.own_public_key(request.yes))
     ) as key_name:
-        content = {"server": body | {"key_name": key_name}, "os:scheduler_hints": hints}
-        uuid = client.post(own_servers.SERVERS, content, version=own_servers.VERSION)["server"]["id"]
-    if own_servers.ids_named(client, request.name) != [uuid]:  # the API allows equal names
+        uuid = client.servers.create(body | {"key_name": key_name}, hints=hints)
+    if client.servers.ids_named(request.name) != [uuid]:  # the API allows equal names
         remove(client, uuid)
         raise CliError(f"another server named {request.name} was created meanwhile. See `jetbridge list`")
-    return own_servers.show(client, uuid)
+    return client.servers.show(uuid)
 
 
-def _warn_of_image(choices: Choices, flavor: Any, image: Any, request: _Request) -> None:
+def _warn_of_image(choices: Choices, flavor: LaunchFlavor, image: LaunchImage, request: _Request) -> None:
     """Say that the image cannot run the GPU before the user waits for a turn."""
     warnings = flavor.get("image_warnings", {})
     if image["id"] not in warnings or request.recipes.driver is False:
@@ -225,9 +228,9 @@ def _warn_of_image(choices: Choices, flavor: Any, image: Any, request: _Request)
         raise CliError("nothing was created")
 
 
-def _wait(client: Client, flavor: Any, image: Any, request: _Request) -> str | None:
+def _wait(client: Client, flavor: LaunchFlavor, image: LaunchImage, request: _Request) -> str | None:
     """Return the wait to ask for. Raise the refusal, unless the server fits now or the user joins the queue."""
-    dry_run = client.get("/jetbridge/v1/dry-run", flavor=flavor["id"], image=image["id"])["dry_run"]
+    dry_run = client.scheduler.dry_run(flavor["id"], image=image["id"])
     if dry_run["fits"]:
         return request.queue
     sentence, longest = dry_run["sentence"], dry_run["max_wait_seconds"]
@@ -250,12 +253,12 @@ def _wait(client: Client, flavor: Any, image: Any, request: _Request) -> str | N
 
 def _offer_mail(client: Client) -> None:
     with suppress(CliError):
-        mail = client.get("/jetbridge/v1/email")["email"]
+        mail = client.email.show()
         if mail["available"] and not mail["address"]:
             note("to get an e-mail when your turn has come, run `jetbridge notices email ADDRESS`")
 
 
-def _rules(flavor: Any) -> list[str]:
+def _rules(flavor: LaunchFlavor) -> list[str]:
     rules = []
     if seconds := flavor["time_limit_seconds"]:
         rules.append(f"Each turn ends after {format_duration(seconds)}.")
@@ -266,7 +269,7 @@ def _rules(flavor: Any) -> list[str]:
     return rules
 
 
-def _existing(client: Client, choices: Choices, request: _Request) -> Any:
+def _existing(client: Client, choices: Choices, request: _Request) -> ServerView:
     """Return the server that has the name, if the same command could have created it."""
     server = own_servers.find(client, request.name)
     taken = f"that name is taken: server {request.name}"
@@ -284,9 +287,9 @@ def _existing(client: Client, choices: Choices, request: _Request) -> Any:
     return server
 
 
-def _remove_failed(client: Client, server: Any) -> None:
+def _remove_failed(client: Client, server: ServerView) -> None:
     """Delete the new server and raise its fault, unless it has run: then it may have data."""
-    if own_servers.details(client, server["id"])["OS-SRV-USG:launched_at"]:
+    if client.servers.details(server["id"])["OS-SRV-USG:launched_at"]:
         return
     remove(client, server["id"])
     cause = said(server["sentence"], advice=False) or "The server could not be created."

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -13,6 +13,8 @@ from jetbridge.model import launch
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.launch import LaunchFlavor, LaunchImage, LaunchNetwork
+    from jetbridge.views.servers import ServerView
 
 Gpu = Annotated[
     str | None,
@@ -24,9 +26,9 @@ class Choices:
     """Each method raises a usage error that lists the possible options, unless exactly one fits."""
 
     def __init__(self, client: Client) -> None:
-        self.options = client.get("/jetbridge/v1/launch-options")
+        self.options = client.launch.options()
 
-    def flavor(self, gpu: str | None, key: str | None) -> Any:
+    def flavor(self, gpu: str | None, key: str | None) -> LaunchFlavor:
         if gpu is not None and key is not None:
             raise CliError("a flavor includes its GPUs: give either --gpu or the flavor", USAGE)
         with _as_usage_error():
@@ -34,17 +36,17 @@ class Choices:
                 return launch.named(self.options["flavors"], key, "flavor")
             return launch.choose_flavor(self.options["flavors"], None if gpu is None else launch.GpuRequest.parse(gpu))
 
-    def flavor_of(self, server: Any) -> Any:
+    def flavor_of(self, server: ServerView) -> LaunchFlavor | None:
         """Return None if the server's flavor no longer exists."""
         return next((each for each in self.options["flavors"] if each["name"] == server["flavor"]), None)
 
-    def image(self, key: str | None, flavor: Any = None) -> Any:
+    def image(self, key: str | None, flavor: LaunchFlavor | None = None) -> LaunchImage:
         """Without ``key``, prefer a prepared image that suits ``flavor``."""
         images = self.options["images"]
         with _as_usage_error():
             return launch.choose_image(images, flavor) if key is None else launch.named(images, key, "image")
 
-    def network(self, key: str | None) -> Any:
+    def network(self, key: str | None) -> LaunchNetwork | None:
         networks = self.options["networks"]
         with _as_usage_error():
             return launch.choose_network(networks) if key is None else launch.named(networks, key, "network")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import typer
 
@@ -14,11 +14,12 @@ from jetbridge.model.recipes import JUPYTER
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.servers import ServerDetail
 
 
 def finish(client: Client, uuid: str, *, wait: bool, has_system: bool, as_json: bool, ssh_options: str = "") -> None:
     """Report on a running server. ``has_system`` is false for the built-in test image, which never becomes ready."""
-    server = watch.until_reported(client, uuid) if wait and has_system else own_servers.show(client, uuid)
+    server = watch.until_reported(client, uuid) if wait and has_system else client.servers.show(uuid)
     if server["vm_state"] != "active":
         raise CliError(state_and_next_step(server, server["name"]))
     state, name = server["readiness"]["state"], server["name"]
@@ -51,7 +52,7 @@ def finish(client: Client, uuid: str, *, wait: bool, has_system: bool, as_json: 
         raise CliError(f"the server's SSH does not answer: {cell(silence)} `{screen}` shows its screen")
 
 
-def _print_next_steps(client: Client, server: Any, log_in: str) -> None:
+def _print_next_steps(client: Client, server: ServerDetail, log_in: str) -> None:
     name = server["name"]
     steps = {"Log in": log_in}
     if any(each["name"] == JUPYTER and each["state"] not in ("failed", "not_run") for each in server["recipes"]):
@@ -65,9 +66,9 @@ def _print_next_steps(client: Client, server: Any, log_in: str) -> None:
         typer.echo(remark)
 
 
-def _direct_login(client: Client, server: Any) -> str:
+def _direct_login(client: Client, server: ServerDetail) -> str:
     """Return the command for a server that no tunnel reaches, as one on Neutron's network."""
-    networks = own_servers.details(client, server["id"])["addresses"].values()
+    networks = client.servers.details(server["id"])["addresses"].values()
     addresses = sorted(
         (each for found in networks for each in found), key=lambda each: each["OS-EXT-IPS:type"] == "fixed"
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
+from jetbridge.client.errors import NOT_FOUND, ClientError
 from jetbridge.client.resources import V1, Resource
 from jetbridge.client.resources.archives import TAR
 from jetbridge.client.session import segment
@@ -30,5 +31,11 @@ class Restores(Resource):
         self._session.send("DELETE", f"{_RESTORES}/attachments/{segment(volume_id)}", {})
 
     def start_refusal(self, server_id: str) -> str | None:
-        result: RestoredStart = self._session.get(f"{_RESTORES}/servers/{segment(server_id)}")
+        """Say why a restored server would not start now. Return None if it would start or wait, or is deleted."""
+        try:
+            result: RestoredStart = self._session.get(f"{_RESTORES}/servers/{segment(server_id)}")
+        except ClientError as error:
+            if error.code != NOT_FOUND:
+                raise
+            return None
         return result["refusal"]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 import secrets
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
@@ -20,8 +21,9 @@ from jetbridge.cli.shared.output import note, print_json, print_table, warn
 from jetbridge.client.locations import SYSTEM
 
 if TYPE_CHECKING:
+    from jetbridge.cli.machine.backups.restic import Repository
     from jetbridge.cli.machine.backups.site import Site
-    from jetbridge.install.backup_timer import Schedule
+    from jetbridge.install.backup_timer import BackupTimer, Schedule
 
 backups = typer.Typer(
     no_args_is_help=True,
@@ -94,19 +96,15 @@ def setup(
 
       jetbridge backups setup --at 23:30 --keep-daily 14
     """
-    from jetbridge.cli.machine.backups.reports import BACKUPS
     from jetbridge.cli.machine.backups.restic import Repository
     from jetbridge.cli.machine.backups.site import absolute, opened
-    from jetbridge.files.backup_notes import BackupNotes
-    from jetbridge.install.backup_timer import Schedule, read_password
 
     if at is not None and not re.fullmatch(r"([01]?[0-9]|2[0-3]):[0-5][0-9]", at):
         raise CliError(f"--at {at!r} is not a time of day. Write it as HH:MM, such as 02:00", USAGE)
     if unset := [name for name in env or () if name not in os.environ]:
         raise CliError(f"--env {unset[0]}: that variable is not set. Export it first, and use `sudo -E`", USAGE)
     with opened(root, state_dir, user, password) as site:
-        timer, before = site.timer, site.schedule.model_dump() if site.schedule else {}
-        if not (repository or before):
+        if not repository and site.schedule is None:
             raise CliError("name the repository, such as: jetbridge backups setup /mnt/backup/jetbridge", USAGE)
         given = {
             "repository": absolute(repository) if repository else None,
@@ -116,33 +114,70 @@ def setup(
             "keep_weekly": keep_weekly,
             "keep_monthly": keep_monthly,
             "keep_deleted_days": keep_deleted_days,
-            "environment": env and {name: os.environ[name] for name in env},
+            "environment": {name: os.environ[name] for name in env} if env else None,
             "prune": prune,
             "check_days": check_days,
             "timeout": timeout,
         }
-        schedule = Schedule(**before | {key: value for key, value in given.items() if value not in (None, [])})
+        schedule = _updated(site.schedule, given)
+
+        # These checks come first, so that a refusal leaves no repository behind.
         warnings = _check_site(site, schedule)
         client = site.connect_for_backups()
-        client.get(f"{BACKUPS}/left-out")  # fail before the repository is created
-        file = password_file or (timer.password_file if timer.password_file.exists() else None)
-        if not (secret := read_password(file) if file else secrets.token_urlsafe(32)):
-            raise CliError(f"{file} is empty. Write the repository's password into it", USAGE)
+        client.backups.left_out()  # fails unless this login may make backups
+        secret = _repository_password(site.timer, password_file)
+
         target = Repository(
-            schedule.repository, secret, timer.cache, schedule.environment, as_timer=True, timeout=schedule.timeout
+            schedule.repository, secret, site.timer.cache, schedule.environment, as_timer=True, timeout=schedule.timeout
         )
-        is_new = target.open(may_create=bool(repository))  # not in the mount point of a disk that is missing
-        if earlier := timer.store_password(secret):
-            note(f"the previous password is in {earlier}")
-        if target.local:
-            target.local.keep_reserve()
-        timer.credential(site.state)
-        if not before:
-            BackupNotes(site.state).store_failure(None)
-        timer.install(schedule)
-        client.send("PUT", BACKUPS, {}, {"enabled": True})
+        # A stored location may be the mount point of a disk that is missing, so only a named one is created.
+        is_new = target.open(may_create=bool(repository))
+        _install(site, schedule, target, secret)
+        client.backups.switch(enabled=True)
     for text in warnings:
         warn(text)
+    _print_setup(site.timer, schedule, target, is_new=is_new, as_json=as_json)
+
+
+def _updated(stored: Schedule | None, given: dict[str, Any]) -> Schedule:
+    """Return the schedule with the given options. One that is None keeps its stored value, or else its default."""
+    from jetbridge.install.backup_timer import Schedule
+
+    values = stored.model_dump() if stored else {}
+    values.update((key, value) for key, value in given.items() if value is not None)
+    return Schedule(**values)
+
+
+def _repository_password(timer: BackupTimer, file: Path | None) -> str:
+    """Return the password in ``file``, else the stored one, else a new one."""
+    from jetbridge.install.backup_timer import read_password
+
+    if file is None:
+        if not timer.password_file.exists():
+            return secrets.token_urlsafe(32)
+        file = timer.password_file
+    secret = read_password(file)
+    if not secret:
+        raise CliError(f"{file} is empty. Write the repository's password into it", USAGE)
+    return secret
+
+
+def _install(site: Site, schedule: Schedule, target: Repository, secret: str) -> None:
+    """Store everything that a night needs, and only then start the timer."""
+    from jetbridge.files.backup_notes import BackupNotes
+
+    timer = site.timer
+    if earlier := timer.store_password(secret):
+        note(f"the previous password is in {earlier}")
+    if target.local:
+        target.local.keep_reserve()
+    timer.credential(site.state)  # creates the timer's login if it has none
+    if site.schedule is None:  # a `backups run` before the first setup has noted its failure
+        BackupNotes(site.state).store_failure(None)
+    timer.install(schedule)
+
+
+def _print_setup(timer: BackupTimer, schedule: Schedule, target: Repository, *, is_new: bool, as_json: bool) -> None:
     if as_json:
         shown = schedule.model_dump(mode="json", exclude={"environment"})
         print_json({**shown, "repository": str(target), "created": is_new, "password_file": str(timer.password_file)})
@@ -251,10 +286,9 @@ def disable(root: Root = SYSTEM, state_dir: StateDir = None, user: User = None, 
 
       jetbridge backups disable
     """
-    from jetbridge.cli.machine.backups.reports import BACKUPS
     from jetbridge.cli.machine.backups.site import opened
 
     with opened(root, state_dir, user, password) as site:
         site.timer.remove_units()
-        site.connect_for_backups().send("PUT", BACKUPS, {}, {"enabled": False})
+        site.connect_for_backups().backups.switch(enabled=False)
     typer.echo("Nightly backups are off. `jetbridge backups setup` turns them on again.")

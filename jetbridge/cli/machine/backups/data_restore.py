@@ -18,7 +18,7 @@ from jetbridge.cli.machine.backups import plan as planning
 from jetbridge.cli.machine.backups.control_plane import SavedControlPlane
 from jetbridge.cli.machine.backups.night import label
 from jetbridge.cli.machine.backups.plan import Inventory, Item, Plan, Record, Remark, Setting, Upload
-from jetbridge.cli.machine.backups.reports import BACKUPS, Reports
+from jetbridge.cli.machine.backups.reports import Reports
 from jetbridge.cli.machine.backups.restic import Snapshot, local_time
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell, note, print_table, warn
@@ -27,9 +27,7 @@ from jetbridge.cli.shared.transfer import with_progress
 from jetbridge.client.api import Client
 from jetbridge.formats import archive
 from jetbridge.model.backup import DataState, Kind
-
-RESTORES = "/jetbridge/v1/restores"
-QUEUE = "/jetbridge/v1/queue"
+from jetbridge.views.adoption import ChangeNotKept
 
 Subject = Mapping[str, Any]
 
@@ -48,7 +46,7 @@ class Outcome:
     unknown_hosts: Mapping[str, str] = field(default_factory=dict)
     newer: list[str] = field(default_factory=list)
     adopted: list[adopt.Item] = field(default_factory=list)
-    not_kept: list[Mapping[str, str]] = field(default_factory=list)
+    not_kept: list[ChangeNotKept] = field(default_factory=list)
     left_behind: list[Subject] = field(default_factory=list)
     warnings: list[Subject] = field(default_factory=list)
     cannot_start: list[Subject] = field(default_factory=list)
@@ -113,7 +111,7 @@ class DataRestore:
         self._name_projects_without_users(plan)
 
     def _inventory(self) -> Inventory:
-        return Inventory.model_validate(self.client.get(RESTORES))
+        return Inventory.of(self.client.restores.inventory())
 
     def _read_manifest(self, snapshot: Snapshot) -> None:
         """One that cannot be read only leaves the plan without its sizes. Its restore then fails, and says why."""
@@ -166,17 +164,17 @@ class DataRestore:
     def _cancel_waiting_starts(self, servers: Collection[str]) -> None:
         """A start cannot succeed without its server's disks, and would keep them from being restored."""
         client = self.client
-        for server in (each["server_id"] for each in client.get(QUEUE)["queue"] if each["server_id"] in servers):
+        for server in (each["server_id"] for each in client.queue.list() if each["server_id"] in servers):
             with suppress(CliError):  # the server's restore then fails, and says why
-                client.send("DELETE", f"{QUEUE}/{server}", {})
+                client.queue.cancel(server)
                 note(f"cancelled the waiting start of server {server}")
-                while client.get(f"/jetbridge/v1/servers/{server}")["server"]["task_state"] is not None:
+                while client.servers.show(server)["task_state"] is not None:
                     time.sleep(POLL_SECONDS / 5)
 
     def _detach(self, volume_id: str) -> str | None:
         """Return the refusal, if there is one."""
         try:
-            self.client.send("DELETE", f"{RESTORES}/attachments/{volume_id}", {})
+            self.client.restores.detach(volume_id)
         except CliError as error:
             return error.message
         return None
@@ -192,14 +190,12 @@ class DataRestore:
         title = f"Restoring {cell(snapshot.tags.get('name') or snapshot.subject)}"
         with self._repository.reading(snapshot) as chunks:
             data = with_progress(title, snapshot.stored_size, chunks)
-            reply = self.client.send(
-                "POST", RESTORES, parameters, headers={"Content-Type": "application/x-tar"}, content=data
-            )
-        for text in reply["warnings"] if reply else ():
+            warnings = self.client.restores.restore(data, parameters)
+        for text in warnings:
             self._warn(_subject(upload.items[-1]), f"differs from its backup. {text}")
         for item in (each for each in upload.items if each.is_newer and each.id == snapshot.subject):
             # The record now has what this backup says, so what its owner changes next is newer.
-            Reports(self.client).result(_subject(item), good_at=snapshot.time.isoformat())
+            Reports(self.client).result(item.id, item.kind, good_at=snapshot.time.isoformat())
 
     def _check(self, plan: Plan) -> None:
         """Name what still lacks its data, whatever the plan said, and the restored servers that cannot start."""
@@ -217,7 +213,8 @@ class DataRestore:
         for each in inventory.missing:
             if each["id"] not in named:
                 outcome.restored = [other for other in outcome.restored if other["id"] != each["id"]]
-                outcome.fail({key: each[key] for key in ("id", "kind", "name")}, "it has no data. Repeat this command")
+                identity = {"id": each["id"], "kind": each["kind"], "name": each["name"]}
+                outcome.fail(identity, "it has no data. Repeat this command")
         for remark in plan.remarks:
             view = {key: value for key, value in asdict(remark).items() if key != "is_left_behind"}
             (outcome.left_behind if remark.is_left_behind else outcome.warnings).append(view)
@@ -229,7 +226,7 @@ class DataRestore:
             self._report_night(inventory)
 
         for server in (each for each in outcome.restored if each["kind"] == Kind.SERVER):
-            if refusal := self.client.get_or_none(f"{RESTORES}/servers/{server['id']}", "refusal"):
+            if refusal := self.client.restores.start_refusal(server["id"]):
                 warn(f"{label(server)} has its data, but cannot start now: {cell(refusal)}")
                 outcome.cannot_start.append({**server, "reason": refusal})
 
@@ -238,16 +235,15 @@ class DataRestore:
         night = self.setting.night
         known = inventory.saved_at.get(night.subject)
         if night.is_good and night.time <= datetime.now(UTC) and (known is None or known < night.time):
-            subject = {"id": night.subject, "kind": Kind.CONTROL_PLANE}
-            Reports(self.client).result(subject, good_at=night.time.isoformat())
+            Reports(self.client).result(night.subject, Kind.CONTROL_PLANE, good_at=night.time.isoformat())
 
     def _name_projects_without_users(self, plan: Plan) -> None:
         """The users are those of the nightly backup. The service knows a project's name only while it has a user."""
         newer = {each.id: each for each in plan.items if each.is_newer}
-        for subject in self.client.get(BACKUPS)["backups"] if newer else ():
+        for subject in self.client.backups.show()["backups"] if newer else ():
             if (item := newer.get(subject["id"])) and subject["project_name"] == subject["project_id"]:
-                project = item.snapshot.tags.get("project_name", subject["project_id"])
-                if project != subject["project_id"]:
+                project = item.snapshot.tags.get("project_name")
+                if project is not None and project != subject["project_id"]:
                     command = f"jetbridge user add NAME --project {shlex.quote(project)} --invite"
                     self._warn(_subject(item), f"is in a project that has no user. Add its owner again: {command}")
 

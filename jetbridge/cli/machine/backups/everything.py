@@ -11,12 +11,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from jetbridge.cli.admin import adopt
-from jetbridge.cli.admin.disk_recovery import PATH as UNUSED_DISKS
 from jetbridge.cli.machine.backups import choice, clock
 from jetbridge.cli.machine.backups.control_plane import SavedControlPlane, restore_file
-from jetbridge.cli.machine.backups.data_restore import RESTORES, DataRestore
+from jetbridge.cli.machine.backups.data_restore import DataRestore
 from jetbridge.cli.machine.backups.data_restore import Outcome as Outcome
-from jetbridge.cli.machine.backups.night import BACKUPS, label
+from jetbridge.cli.machine.backups.night import label
 from jetbridge.cli.machine.backups.plan import Setting
 from jetbridge.cli.machine.backups.restic import Repository, local_time, worth_reading
 from jetbridge.cli.machine.backups.site import Site
@@ -62,7 +61,7 @@ class Restore:
         self._await_service(client, "run `jetbridge adopt`")
         if changes := self._show_changes(client, ()):
             adopt.carry_out(client, changes, yes=self.yes)
-        found = client.get(RESTORES)
+        found = client.restores.inventory()
         self.outcome.unknown_hosts = found["unknown_hosts"]
         self._name_unknown_hosts()
         for each in found["missing"]:  # a restore would bring back what its owner has deleted
@@ -104,7 +103,7 @@ class Restore:
     def _installation(self) -> tuple[str | None, bool]:
         """Return the ID under which the backups know this installation, and whether it has servers or volumes."""
         if (self.site.state / DATABASE_NOTE).exists():  # the operator has loaded a dump of the external database
-            return self.site.connect().get(BACKUPS)["installation"], True
+            return self.site.connect().backups.show()["installation"], True
         try:
             return installation_in(self.site.state / "jetbridge.sqlite3")
         except DatabaseUnusable as error:
@@ -119,12 +118,12 @@ class Restore:
 
     def _show_changes(self, client: Client, saved: Collection[str]) -> list[adopt.Item]:
         """List and return what has changed on the hosts. ``saved`` has the servers that have a backup."""
-        plan = client.post(adopt.PLAN, {})
+        plan = client.adoption.plan()
         # A lost guest that boots from a volume looks like a shelved one. Its backup also has its firmware state.
-        items = [each for each in plan["changes"] if not (each["change"] == "shelved" and each["id"] in saved)]
+        items = [each for each in adopt.items_of(plan) if not (each["change"] == "shelved" and each["id"] in saved)]
         self.outcome.adopted.extend(items)
         self.outcome.not_kept.extend(plan["not_kept"])
-        adopt.show({**plan, "changes": items}, self.as_json or not (items or self.outcome.changes))
+        adopt.show({**plan, "changes": list(items)}, self.as_json or not (items or self.outcome.changes))
         return items
 
     def _name_unknown_hosts(self) -> None:
@@ -155,4 +154,4 @@ def _await_hosts(client: Client) -> None:
 
 
 def _awaited_hosts(client: Client) -> list[str]:
-    return list(client.get(UNUSED_DISKS)["unreported_hosts"])
+    return client.disks.unused()["unreported_hosts"]

@@ -3,19 +3,18 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from itertools import chain
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 from jetbridge.cli.machine.backups.checks import Checks
 from jetbridge.cli.machine.backups.process import ResticError, Stalled
-from jetbridge.cli.machine.backups.reports import BACKUPS as BACKUPS
-from jetbridge.cli.machine.backups.reports import Reports, Subject
+from jetbridge.cli.machine.backups.reports import Reports
 from jetbridge.cli.machine.backups.restic import BAD_INDEX, REREAD_AFTER, Repository, Snapshot, local_time
 from jetbridge.cli.machine.backups.retention import NotAllowed, Retention
 from jetbridge.cli.shared.failures import NOT_FOUND, UNREACHABLE, CliError
@@ -23,6 +22,7 @@ from jetbridge.cli.shared.output import cell, note, warn
 from jetbridge.cli.shared.transfer import with_progress
 from jetbridge.client import transport
 from jetbridge.client.api import Client
+from jetbridge.client.resources.archives import Download
 from jetbridge.errors import JetbridgeError
 from jetbridge.formats import archive
 from jetbridge.install.backup_timer import BackupTimer, Schedule
@@ -34,6 +34,8 @@ from jetbridge.service import operator_files
 from jetbridge.service.backup import write_backup
 from jetbridge.service.host_name_file import stored_host_name
 from jetbridge.service.statedir import DATABASE_NOTE
+from jetbridge.views.archives import ArchiveFingerprint
+from jetbridge.views.backups import BackupView
 
 CONTROL_PLANE_FILE = "control-plane.tar.gz"
 MACHINE_FILES = (CLOUDS, UNITS / "jetbridge.service")
@@ -46,7 +48,7 @@ _COPY_SECONDS = 12 * 3600
 """An older agent copies a running server's disks before it sends the first byte, and reports no progress."""
 
 
-def label(subject: Subject) -> str:
+def label(subject: Mapping[str, Any]) -> str:
     if subject["kind"] == Kind.CONTROL_PLANE:
         return "the control plane"
     return f"{subject['kind']} {cell(subject['name'] or '')} ({subject['id']})".replace("  (", " (")
@@ -142,14 +144,14 @@ class Night:
         if ahead := [each.label for each in ours if each.is_ahead_of(now := datetime.now(UTC))]:
             warn(f"it is {local_time(now)}, so these backups count as the oldest: {some(ahead, 3)}. Check the clock")
 
-    def _due(self) -> list[Subject]:
+    def _due(self) -> list[BackupView]:
         return [each for each in self.reports.subjects()[:-1] if not each["opted_out"]]
 
-    def _behind(self) -> list[Subject]:
+    def _behind(self) -> list[BackupView]:
         """Return what exists now, and is in no backup of this night: what is new or was busy, or has a new volume."""
         saved = {key for each in self.results.values() for key in each["volumes"]}
 
-        def is_behind(subject: Subject) -> bool:
+        def is_behind(subject: BackupView) -> bool:
             if (result := self.results.get(subject["id"])) is None:
                 return subject["id"] not in saved
             unsaved = set(subject["volumes"]).difference(saved, self.results, self._volumes_then.get(subject["id"], ()))
@@ -168,7 +170,7 @@ class Night:
                 except (CliError, JetbridgeError, OSError) as error:
                     note(f"could not save {label(subject)}, which has changed meanwhile: {cell(_text(error))}")
 
-    def _save_all(self, current: Callable[[], list[Subject]]) -> None:
+    def _save_all(self, current: Callable[[], list[BackupView]]) -> None:
         """A subject that fails is tried again after the others, because it may only have been busy."""
         failed: set[str] = set()
         for attempt in range(_ATTEMPTS):
@@ -185,7 +187,7 @@ class Night:
         if not self.reports.is_reachable:
             raise CliError("the service has stopped responding. See `systemctl status jetbridge`", UNREACHABLE)
 
-    def _save_each(self, subjects: Iterable[Subject]) -> set[str]:
+    def _save_each(self, subjects: Iterable[BackupView]) -> set[str]:
         """Return those that have failed. If the service hangs, the others do not wait for their timeouts as well."""
         failed = set()
         for subject in subjects:
@@ -206,7 +208,7 @@ class Night:
             except CliError as error:
                 warn(f"no space was freed: {error.message}")
 
-    def _attempt(self, subject: Subject) -> bool:
+    def _attempt(self, subject: BackupView) -> bool:
         save = self._save_control_plane if subject["kind"] == Kind.CONTROL_PLANE else self._save_archive
         try:
             saved = save(subject)
@@ -225,7 +227,7 @@ class Night:
         self._finish(subject, saved)
         return True
 
-    def _postpone(self, subject: Subject) -> None:
+    def _postpone(self, subject: BackupView) -> None:
         """A busy server gets no result, and so is only named. That is a failure once it has missed a night before."""
         if subject["overdue"]:
             self._record(
@@ -237,7 +239,7 @@ class Night:
             note(f"{label(subject)} is busy with an operation")
             self._busy.add(subject["id"])
 
-    def _has_gone(self, subject: Subject, error: Exception) -> bool:
+    def _has_gone(self, subject: BackupView, error: Exception) -> bool:
         """Return whether it failed because it is no longer due. If the service or restic hangs, nothing is asked."""
         if subject["opted_out"] or subject["kind"] == Kind.CONTROL_PLANE or isinstance(error, ResticError):
             return False
@@ -246,42 +248,41 @@ class Night:
             return not is_unreachable and all(each["id"] != subject["id"] for each in self._due())
         return False
 
-    def _finish(self, subject: Subject, saved: Saved) -> None:
+    def _finish(self, subject: BackupView, saved: Saved) -> None:
         self._volumes_then[subject["id"]] = subject["volumes"]
         news = "unchanged" if saved.unchanged else f"{size_text(saved.added_bytes)} of new data"
         note(f"saved {label(subject)}: {news}")
         self._store(subject, saved, None)
-        self.reports.result(subject, volumes=list(saved.volumes))
+        self.reports.result(subject["id"], subject["kind"], volumes=list(saved.volumes))
 
-    def _record(self, subject: Subject, error: str, **fields: object) -> None:
+    def _record(self, subject: BackupView, error: str, **fields: object) -> None:
         warn(f"{label(subject)}: {cell(error)}")
         self._store(subject, Saved(), error)
-        self.reports.result(subject, error=error, **fields)
+        self.reports.result(subject["id"], subject["kind"], error=error, **fields)
 
-    def _store(self, subject: Subject, saved: Saved, error: str | None) -> None:
-        identity = {key: subject[key] for key in ("id", "kind", "name")}
+    def _store(self, subject: BackupView, saved: Saved, error: str | None) -> None:
+        identity = {"id": subject["id"], "kind": subject["kind"], "name": subject["name"]}
         self.results[subject["id"]] = identity | vars(saved) | {"snapshot": saved.snapshot[:8] or None, "error": error}
 
     def _problem(self, text: str) -> None:
         warn(text)
         self.problems.append(text)
 
-    def _tags(self, subject: Subject) -> list[tuple[str, object]]:
-        keys = ("kind", "name", "project_id", "project_name", "user_id")
+    def _tags(self, subject: BackupView) -> list[tuple[str, object]]:
+        keys: Final = ("kind", "name", "project_id", "project_name", "user_id")
         return [("installation", self.reports.installation), *((key, subject[key]) for key in keys)]
 
-    def _save_archive(self, subject: Subject) -> Saved:
+    def _save_archive(self, subject: BackupView) -> Saved:
         is_server = subject["kind"] == Kind.SERVER
-        path, query = f"/jetbridge/v1/{subject['kind']}s/{subject['id']}/archive", "?volumes=true" if is_server else ""
-        source = self._describe(path, is_server)  # first, so that a change during the download shows next time
+        source = self._describe(subject)  # first, so that a change during the download shows next time
         tags = [*self._tags(subject), ("fingerprint", source["fingerprint"])]
         last = self._last.get(subject["id"])
         if last and source["fingerprint"] and stands_for(last, tags, datetime.now(UTC)):
             return Saved(last.id, 0, last.volumes if is_server else (), last.left_out, unchanged=True)
         seconds, self.client.seconds = self.client.seconds, self.client.seconds if source["streams"] else _COPY_SECONDS
         try:
-            with self.client.downloading(path + query) as (size, chunks):
-                explained = self._with_cause(chunks, partial(self._describe, path, is_server))
+            with self._download(subject) as (size, chunks):
+                explained = self._with_cause(chunks, partial(self._describe, subject))
                 manifest, data = verified(with_progress(f"Saving {label(subject)}", size, explained))
                 volumes = [key for each in manifest.files if (key := archive.volume_id_of(each))]
                 tags += [("volume", each) for each in volumes] + [("left_out", each) for each in manifest.left_out]
@@ -292,7 +293,7 @@ class Night:
             raise CliError(f"restic stored {summary.get('total_bytes_processed', 0)} of {size} bytes")
         return Saved(summary["snapshot_id"], summary["data_added"], volumes if is_server else (), manifest.left_out)
 
-    def _with_cause(self, chunks: Iterable[bytes], describe: Callable[[], Any]) -> Iterator[bytes]:
+    def _with_cause(self, chunks: Iterable[bytes], describe: Callable[[], ArchiveFingerprint]) -> Iterator[bytes]:
         """A download can only break off, so ask the host why it did."""
         try:
             yield from chunks
@@ -307,15 +308,22 @@ class Night:
                 raise CliError(f"the host ended the download: {cause}") from None
             raise
 
-    def _describe(self, path: str, is_server: bool) -> Any:
+    def _download(self, subject: BackupView) -> Download:
+        if subject["kind"] == Kind.SERVER:
+            return self.client.archives.download_server(subject["id"], volumes=True)
+        return self.client.archives.download_volume(subject["id"])
+
+    def _describe(self, subject: BackupView) -> ArchiveFingerprint:
         try:
-            return self.client.get(f"{path}/fingerprint", volumes="true" if is_server else None)
+            if subject["kind"] == Kind.SERVER:
+                return self.client.archives.server_fingerprint(subject["id"], volumes=True)
+            return self.client.archives.volume_fingerprint(subject["id"])
         except CliError as error:
             if error.code != NOT_FOUND:
                 raise
-            return {"fingerprint": None, "streams": False}
+            return {"fingerprint": None, "streams": False, "interruption": None}
 
-    def _save_control_plane(self, subject: Subject) -> Saved:
+    def _save_control_plane(self, subject: BackupView) -> Saved:
         """restic reads the images in place, so that it skips those that it has."""
         state, file = self.schedule.state_dir, self.timer.cache / CONTROL_PLANE_FILE
         files, images = operator_files.to_back_up(operator_files.recorded(state), state)

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from functools import cached_property
+from functools import cached_property, partial
 
 from pydantic import BaseModel
 
@@ -18,6 +18,8 @@ from jetbridge.cli.machine.backups.restic import CLOCK_SKEW, REREAD_AFTER, Snaps
 from jetbridge.formats import archive
 from jetbridge.model.backup import DataState, Kind
 from jetbridge.model.space import GIB
+from jetbridge.views.backups import BackupIdentity
+from jetbridge.views.restores import RestoreInventory, ServerDataRecord, VolumeDataRecord
 
 OLDER_THAN_THE_REST = timedelta(hours=18)
 """More than a long night takes, and less than the time since the night before."""
@@ -40,6 +42,21 @@ class Record(BaseModel, frozen=True):
     server_id: str | None = None
     boots: bool = False
 
+    @classmethod
+    def of(cls, view: ServerDataRecord | VolumeDataRecord) -> Record:
+        record = partial(
+            cls,
+            id=view["id"],
+            kind=Kind(view["kind"]),
+            name=view["name"],
+            state=DataState(view["state"]),
+            created_at=datetime.fromisoformat(view["created_at"]) if view["created_at"] else None,
+            size_gb=view["size_gb"],
+        )
+        if "flavor" in view:
+            return record(flavor=view["flavor"], is_shelved=view["is_shelved"], shelved_image=view["shelved_image"])
+        return record(server_id=view["server_id"], boots=view["boots"])
+
 
 class Inventory(BaseModel, frozen=True):
     """The service's answer to ``GET /restores``."""
@@ -47,13 +64,24 @@ class Inventory(BaseModel, frozen=True):
     records: tuple[Record, ...] = ()
     saved_at: dict[str, datetime] = {}
     deleted: frozenset[str] = frozenset()
-    missing: tuple[dict[str, object], ...] = ()
+    missing: tuple[BackupIdentity, ...] = ()
     unknown_hosts: dict[str, str] = {}
+
+    @classmethod
+    def of(cls, view: RestoreInventory) -> Inventory:
+        """Read each field by its name. Validating the whole would silently give a renamed field its default."""
+        return cls(
+            records=tuple(map(Record.of, view["records"])),
+            saved_at={key: datetime.fromisoformat(time) for key, time in view["saved_at"].items()},
+            deleted=frozenset(view["deleted"]),
+            missing=tuple(view["missing"]),
+            unknown_hosts=view["unknown_hosts"],
+        )
 
     @property
     def missing_images(self) -> dict[str, object]:
         """Their names by ID."""
-        return {str(each["id"]): each["name"] for each in self.missing if each["kind"] == "image"}
+        return {each["id"]: each["name"] for each in self.missing if each["kind"] == "image"}
 
 
 @dataclass(frozen=True)

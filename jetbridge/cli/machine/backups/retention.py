@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 from itertools import zip_longest
 
 from jetbridge.cli.machine.backups.process import ResticError
-from jetbridge.cli.machine.backups.reports import BACKUPS, Reports
+from jetbridge.cli.machine.backups.reports import Reports
 from jetbridge.cli.machine.backups.restic import LOCKED, Repository, Snapshot, in_order
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.install.backup_timer import Schedule
@@ -70,8 +70,9 @@ class Retention:
 
     def note_deletions(self, forgotten: Collection[str] = ()) -> tuple[set[str], set[str]]:
         """Return the servers and volumes whose backups are wanted, and those whose backups have expired."""
-        body = {"days": self.schedule.keep_deleted_days, "forgotten": sorted(forgotten)[:_EXPIRED_PER_RUN]}
-        reply = self.reports.client.post(f"{BACKUPS}/expiry", body)
+        reply = self.reports.client.backups.expire(
+            self.schedule.keep_deleted_days, sorted(forgotten)[:_EXPIRED_PER_RUN]
+        )
         existing = {key for each in self.reports.subjects() for key in (each["id"], *each["volumes"])}
         return existing.union(reply.get("retained", ())), set(reply["expired"]) - existing
 

@@ -25,6 +25,7 @@ from jetbridge.reasons import some
 if TYPE_CHECKING:
     from jetbridge.cli.machine.backups.night import Night
     from jetbridge.cli.machine.backups.site import Site
+    from jetbridge.views.backups import BackupView
 
 _LOCK_WAIT_SECONDS = 12 * 3600
 
@@ -58,7 +59,6 @@ def run(
 
       jetbridge backups run train
     """
-    from jetbridge.cli.machine.backups.reports import BACKUPS
     from jetbridge.cli.machine.backups.site import opened
 
     lock_seconds = _LOCK_WAIT_SECONDS if wait else 0
@@ -68,7 +68,7 @@ def run(
             with site.exclusive(lock_seconds), ended_by_sigterm():
                 night = begin(site, retry_after)
                 night.run()
-            left_out = night.client.get_or_none(f"{BACKUPS}/left-out", "left_out") or []
+            left_out = _left_out(night)
         _print(night, [*night.too_late, *left_out], as_json)
     else:
         with opened(root, None, user, password) as site, site.exclusive(lock_seconds), ended_by_sigterm():
@@ -134,7 +134,16 @@ def _failure_noted(root: Path) -> Iterator[None]:
                 BackupNotes(state).store_failure(failure)
 
 
-def _named(subjects: Sequence[Mapping[str, Any]], key: str) -> str:
+def _left_out(night: Night) -> list[str]:
+    try:
+        return night.client.backups.left_out()
+    except CliError as error:
+        if error.code != NOT_FOUND:
+            raise
+        return []  # an earlier service lacks the route
+
+
+def _named(subjects: Sequence[BackupView], key: str) -> str:
     matches = [each for each in subjects if key == each["id"]] or [
         each for each in subjects if key == each["name"] or key in each["volumes"]
     ]
@@ -147,7 +156,7 @@ def _named(subjects: Sequence[Mapping[str, Any]], key: str) -> str:
             " volume is saved with its server",
             NOT_FOUND,
         )
-    return str(matches[0]["id"])
+    return matches[0]["id"]
 
 
 def _print(night: Night, left_out: list[str], as_json: bool) -> None:

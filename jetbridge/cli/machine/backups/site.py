@@ -11,7 +11,6 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from jetbridge.cli.machine.backups.local import local_path
-from jetbridge.cli.machine.backups.reports import BACKUPS
 from jetbridge.cli.machine.backups.restic import Repository
 from jetbridge.cli.machine.state_folder import state_dir_to_administer
 from jetbridge.cli.shared.failures import UNREACHABLE, USAGE, CliError
@@ -58,7 +57,7 @@ class Site:
         if not (self.user or self.password or self.uses_keystone):
             client = self._client(backup_notes.USER, self.timer.credential(self.state), self.timeout)
             try:
-                client.get(BACKUPS)
+                client.backups.show()
             except CliError as error:
                 if error.code == UNREACHABLE:
                     raise
