@@ -85,10 +85,8 @@ def test_it_removes_only_the_units_and_init_brings_them_back(machine):
     assert "Add --yes" in machine.run("uninstall", "--purge", code=2)
     assert machine.files() == before
     result = json.loads(machine.run("uninstall", "--json"))
-    assert ([guest["id"] for guest in result["guests"]], str(machine.state) in result["kept"]) == (
-        [machine.server],
-        True,
-    )
+    assert [guest["id"] for guest in result["guests"]] == [machine.server]
+    assert str(machine.state) in result["kept"]
     assert (before - machine.files(), machine.domains()) == (set(units), {"instance-00000001": "running"})
     machine.run("init", "--yes")
     assert {path: path.read_text() for path in units} == units

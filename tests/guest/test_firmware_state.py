@@ -169,7 +169,9 @@ def test_changes_made_with_virsh_are_kept_or_named_before_and_when_they_are_drop
 
     host.run(f"virsh snapshot-create-as {guest.id} monday; virsh attach-disk {guest.id} $PWD/live.img vdb --config")
     guest.do("reboot", {"type": "HARD"})
-    assert (guest.message, "libvirt snapshot monday" in audit_text(cloud)) == ("", True)
+    assert guest.message == ""
+    assert "libvirt snapshot monday" in audit_text(cloud)
     guest.do("rebuild", {"imageRef": image})
-    assert ("libvirt snapshot monday" in guest.message, "monday" in audit_text(cloud)) == (True, False)
+    assert "libvirt snapshot monday" in guest.message
+    assert "monday" not in audit_text(cloud)
     assert "live.img" in host.run(f"virsh domblklist {guest.id}")

@@ -44,7 +44,9 @@ def test_a_broken_boot_is_repaired_from_the_same_image(ann, vm):  # noqa: F811
     disk = "/dev/disk/by-id/scsi-0QEMU_QEMU_HARDDISK_root-part2"
     facts = ssh(ann, "rescuer", f"findmnt -no SOURCE /; sudo blkid -s UUID -o value /dev/vda2 {disk}; ls /var")
     root, own_uuid, servers_uuid, *files = facts.split()
-    assert (root, own_uuid, "first-boot" in files) == ("/dev/vda2", servers_uuid, False)
+    assert root == "/dev/vda2"
+    assert own_uuid == servers_uuid
+    assert "first-boot" not in files
     assert ssh(ann, "rescuer", "echo secret | su debian -c whoami 2>/dev/null") == "debian\n"
     ssh(ann, "rescuer", f"sudo mount {disk} /mnt && sudo sed -i s/root=broken/root=LABEL=root/ /mnt/{GRUB}")
     ann.run("openstack server unrescue vm")

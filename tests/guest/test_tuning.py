@@ -90,7 +90,8 @@ def test_a_guest_that_fails_with_its_tuning_starts_without_it(host, cloud, guest
     with closing(LibvirtConnection(host.uri, "h1", cloud.state)) as libvirt:
         libvirt.destroy_domain(name)
         libvirt.start_domain(name, near=NodePreference(63, (4095,)))
-        assert (libvirt.domain_by_name(name).state, "numatune" in libvirt.domain_xml(name)) == ("running", False)
+        assert libvirt.domain_by_name(name).state == "running"
+        assert "numatune" not in libvirt.domain_xml(name)
         assert "numatune" not in libvirt.domain_xml(name, defined=True)
         assert libvirt.domain_by_name(name).tuning_error
 

@@ -91,7 +91,8 @@ def test_a_raw_image_is_read_from_the_volume_and_inspected(storage):
         image = storage.upload(volume)
         shown = storage.wait(volume)
         if fault:
-            assert (fault in shown["fault"], storage.image(image)) == (True, None)
+            assert fault in shown["fault"]
+            assert storage.image(image) is None
         else:
             assert (storage.image(image)["size"], head(storage, storage.create(imageRef=image), 6)) == (GIB, start)
 

@@ -204,7 +204,8 @@ def test_a_port_deleted_in_neutron_is_detached_and_its_function_freed(cloud, ope
     openstack.api("admin", "neutron").delete(f"/ports/{direct_port}")
     cloud.until(lambda: len(cloud.owned_addresses(server)) == 1, "only the GPU is left")
     (domain,) = cloud.domains(HOST).values()
-    assert ("<interface" in domain["live_xml"], cloud.show(server)["addresses"]) == (False, {})
+    assert "<interface" not in domain["live_xml"]
+    assert cloud.show(server)["addresses"] == {}
 
 
 def test_a_vhostuser_binding_is_refused(cloud, openstack, boot, vlan, request):

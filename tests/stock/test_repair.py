@@ -53,9 +53,11 @@ class TestRepairUnderAppArmor:
         # The second half of the first MiB is only in the image.
         type_in(server, guest, f"{REPAIR}; echo image: $(dd if=/dev/sda bs=512k skip=1 count=1 | wc -c); lspci -n")
         log = guest.log(GPU_IDS)
-        assert ("found: broken" in log, "image: 524288" in log) == (True, True)
+        assert "found: broken" in log
+        assert "image: 524288" in log
         log = boot_log(act(guest, "unrescue"))
-        assert ("root holds: repaired." in log, GPU_IDS in log) == (True, True)
+        assert "root holds: repaired." in log
+        assert GPU_IDS in log
         guest.delete()
 
     def test_a_confined_guest_gets_and_changes_cds_and_a_larger_disk(self, server, image):

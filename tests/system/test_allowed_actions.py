@@ -133,7 +133,8 @@ def test_a_server_with_an_ephemeral_disk_is_offered_a_release_in_place_of_shelvi
     server = stopped(queue, "scratch")
     assert f"jetbridge release {server}" in refusal(queue, server, "shelve")
     advice = queue.refusal("one")
-    assert (f"jetbridge release {server}" in advice, "server shelve" in advice) == (True, False)
+    assert f"jetbridge release {server}" in advice
+    assert "server shelve" not in advice
 
 
 def test_a_stopped_server_in_error_is_offered_a_release(queue):
@@ -209,7 +210,8 @@ def test_a_resize_that_waits_for_a_preemption_is_not_one_that_awaits_confirmatio
     assert offered(queue, server) == LOGINS | DELETES
     for name in "confirm", "revert", "stop":
         reason = refusal(queue, server, name)
-        assert ("It waits for devices" in reason, "--cancel" in reason) == (True, False)
+        assert "It waits for devices" in reason
+        assert "--cancel" not in reason
     assert "cannot be cancelled" in queue.send("DELETE", f"/jetbridge/v1/queue/{server}", user="ana").text
     assert queue.ok("GET", f"/os-migrations?instance_uuid={server}")["migrations"][0]["status"] == "pre-migrating"
     journeys = queue.ok("GET", "/jetbridge/v1/console/journeys?outcome=running")["requests"]

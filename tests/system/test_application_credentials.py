@@ -201,7 +201,8 @@ def test_it_expires_with_its_tokens(teams):
     assert program.credential["expires_at"] == f"{expiry}.000000"
     assert program.log_in().json()["token"]["expires_at"] == f"{expiry}.000000Z"
     teams.cloud.advance(minutes=11)
-    assert (program.access, "expired" in program.log_in().text) == (ENDED, True)
+    assert program.access == ENDED
+    assert "expired" in program.log_in().text
 
 
 @pytest.mark.slow

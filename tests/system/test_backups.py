@@ -325,7 +325,8 @@ def test_setup_keeps_its_options_and_refuses_what_cannot_work(nightly, tmp_path,
     changed = nightly("setup", "--keep-daily", "3", "--json")
     assert [changed[key] for key in ("at", "keep_weekly", "keep_daily", "created")] == ["23:30", 0, 3, False]
     timer, service = nightly.timer.units()
-    assert ("OnCalendar=*-*-* 23:30" in timer.read_text(), "backups run" in service.read_text()) == (True, True)
+    assert "OnCalendar=*-*-* 23:30" in timer.read_text()
+    assert "backups run" in service.read_text()
     password = nightly.timer.password_file.read_text()
     (wrong := tmp_path / "wrong").write_text("guess")
     assert "another password" in nightly("setup", "--password-file", wrong, code=1)

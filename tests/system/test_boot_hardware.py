@@ -214,7 +214,8 @@ def test_changed_aliases_apply_after_a_restart_and_reload_says_so(launch: Launch
     restart(cloud)
     body = {"name": "s", "flavorRef": flavor, "imageRef": cloud.image(), "networks": "none"}
     response = cloud.client.post("/servers", json={"server": body})
-    assert (response.status_code, "GPU is not defined" in response.text) == (400, True)
+    assert response.status_code == 400
+    assert "GPU is not defined" in response.text
     assert boot(cloud, "OTHER:1")
 
 

@@ -137,10 +137,13 @@ def test_a_killed_delete_that_fails_on_resume_records_its_error(
     cloud.start()
     check_at_rest(cloud)
     server = cloud.show(server_id)
-    assert (server["status"], "not now" in server["fault"]["message"]) == ("ERROR", True)
+    assert server["status"] == "ERROR"
+    assert "not now" in server["fault"]["message"]
     [deleted, created] = history(cloud, server_id)
     assert (deleted[0], deleted[1], set(deleted[2])) == ("delete", "Error", {"compute_terminate_instance"})
-    assert (created[0], created[1], "compute_terminate_instance" in created[2]) == ("create", None, False)
+    assert created[0] == "create"
+    assert created[1] is None
+    assert "compute_terminate_instance" not in created[2]
     cloud.delete(server_id)
     cloud.wait_gone(server_id)
     assert cloud.statuses() == ["available", "available"]

@@ -91,7 +91,8 @@ def test_the_installer_of_an_earlier_release_is_listed_and_ejected(cloud, capsys
     earlier = json.dumps({key: value for key, value in json.loads(text).items() if key != "cds"})
     cloud.execute_sql("UPDATE request_specs SET spec = :spec WHERE instance_uuid = :id", spec=earlier, id=guest.id)
     guest.do("reboot", {"type": "HARD"})
-    assert ("ua-cd" in guest.xml, delete_image(cloud, installer).status_code) == (False, 409)
+    assert "ua-cd" not in guest.xml
+    assert delete_image(cloud, installer).status_code == 409
     assert run(["cd", "list", guest.id, "--url", cloud.url]) == 0
     assert installer in capsys.readouterr().out
     assert run(["cd", "eject", guest.id, "--url", cloud.url]) == 0

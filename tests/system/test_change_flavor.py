@@ -192,7 +192,8 @@ def test_a_member_is_bound_by_access_quota_space_and_the_queue(tmp_path):
         holder = queue.run(queue.flavor(gpus(1), disk=40), "bo")
         assert answer(cloud.flavor("private", {}, disk=40, **{"os-flavor-access:is_public": False}))[0] == 400
         status, text = answer(queue.flavor({}, disk=70))
-        assert (status, "has no space" in text) == (409, True)
+        assert status == 409
+        assert "has no space" in text
         queue.limit(cores=1)
         assert answer(queue.flavor({}, disk=40, vcpus=2))[0] == 403
         assert answer(two)[0] == 202

@@ -46,7 +46,8 @@ def test_a_hard_reboot_renews_the_monitors_but_keeps_the_block_size(cloud, cinde
         guest.do("os-stop")
     assert guest.do("reboot", {"type": "HARD"}) == "ACTIVE"
     disk = volumes_of(guest.xml)[volume]
-    assert ("192.0.2.2" in disk, "blockio" in disk) == (True, False)
+    assert "192.0.2.2" in disk
+    assert "blockio" not in disk
     assert {each["status"] for each in cinder.attachments.values()} == {"attached"}
 
     cinder.failure = 500, "Unable to update the attachment."
@@ -57,7 +58,8 @@ def test_a_hard_reboot_renews_the_monitors_but_keeps_the_block_size(cloud, cinde
 def test_an_iscsi_volume_is_refused_by_its_type(cloud, cinder):
     cinder.failure = 400, NO_INITIATOR
     refused = attach(Guest.boot(cloud, {}), str(uuid4()))
-    assert (refused.status_code, "has the connection type iscsi" in refused.text) == (400, True)
+    assert refused.status_code == 400
+    assert "has the connection type iscsi" in refused.text
 
 
 def test_a_create_makes_its_boot_volume_before_it_waits(cloud, cinder):

@@ -231,5 +231,6 @@ def test_images_can_be_hidden_have_long_properties_and_are_filtered_by_time(team
     assert listed("size_max=99999999") == listed("virtual_size_min=1&sort=name:asc, size") == ["tiny"]
     assert teams.send("GET", "/image/v2/images?changes-since=2001-01-01T00:00:00Z").status_code == 400
     too_long = teams.send("PATCH", path, [{"add": "/more", "value": "x" * 62000}], headers=old_format)
-    assert (too_long.status_code, "at most 65535" in too_long.text) == (400, True)
+    assert too_long.status_code == 400
+    assert "at most 65535" in too_long.text
     teams.ok("DELETE", path)

@@ -109,7 +109,8 @@ def test_an_image_that_nova_boots_gives_the_same_guest(cloud, name):
 def test_require_quiesce_refuses_only_the_snapshot_of_a_running_server(cloud):
     server = boot(cloud, CEPH)
     refused = cloud.client.post(f"/servers/{server}/action", json={"createImage": {"name": "live"}})
-    assert (refused.status_code, "Stop it first" in refused.text) == (409, True)
+    assert refused.status_code == 409
+    assert "Stop it first" in refused.text
     assert cloud.client.get(f"{cloud.url}/image/v2/images?name=live").json()["images"] == []
     for action, argument, status in (
         ("os-stop", None, "SHUTOFF"),
@@ -127,4 +128,5 @@ def test_require_quiesce_refuses_only_the_snapshot_of_a_running_server(cloud):
 @pytest.mark.parametrize("key", ["cinder_encryption_key_id", "block_device_mapping"])
 def test_an_image_that_needs_volumes_is_refused_by_name(cloud, key):
     refused = request_server(cloud, {key: "x"})
-    assert (refused.status_code, key in refused.text) == (400, True)
+    assert refused.status_code == 400
+    assert key in refused.text

@@ -44,7 +44,8 @@ def test_a_drain_finishes_after_its_client_is_killed(held):
 
 def test_ctrl_c_stops_a_drain_after_it_has_confirmed_the_current_move(held):
     code, stderr = interrupt_client(held, signal.SIGINT)
-    assert (code, "stops after its current move" in stderr) == (130, True)
+    assert code == 130
+    assert "stops after its current move" in stderr
     assert held.finish() == [("ACTIVE", "h2"), ("ACTIVE", "h1")]
     assert held.states() == ["moved", "cancelled"]
 

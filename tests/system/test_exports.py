@@ -176,7 +176,9 @@ def test_the_manifest_cannot_name_other_images_or_publish_its_own(cloud, teams):
     )
     server = teams.ok("POST", f"{IMPORTS}?flavor={flavor(cloud, {})}", content=data, user="ana")["import"]["id"]
     image = teams.ok("GET", f"/image/v2/images/{cloud.wait(server, 'ACTIVE')['image']['id']}", user="ana")
-    assert (image["visibility"], image["os_type"], "kernel_id" in image) == ("private", "linux", False)
+    assert image["visibility"] == "private"
+    assert image["os_type"] == "linux"
+    assert "kernel_id" not in image
 
 
 def test_a_stalled_upload_is_cleaned_up_by_the_conductor(cloud):

@@ -71,4 +71,5 @@ def test_an_image_that_was_stored_with_a_wrong_checksum_is_deleted(tmp_path, dam
         assert storage.image(image) is None
 
         assert guest.attempt("shelve") == "ACTIVE"
-        assert ("wrong checksum" in guest.message, guest.read()) == (True, guest.id)
+        assert "wrong checksum" in guest.message
+        assert guest.read() == guest.id

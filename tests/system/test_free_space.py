@@ -52,7 +52,8 @@ def test_an_upload_is_refused_and_every_view_shows_the_low_disk(full_cloud, caps
     image = post(full_cloud, "/image/v2/images", {"disk_format": "raw", "container_format": "bare"})["id"]
     headers = {"Content-Type": "application/octet-stream"}
     refusal = full_cloud.client.put(f"{full_cloud.url}/image/v2/images/{image}/file", content=b"x", headers=headers)
-    assert (refusal.status_code, "keeps a reserve" in refusal.text) == (413, True)
+    assert refusal.status_code == 413
+    assert "keeps a reserve" in refusal.text
     full_cloud.update_resources("h1")
     for arguments in (["status"], ["hosts"], ["doctor", "--host", "h1", "--json"]):
         run([*arguments, "--url", full_cloud.url])
@@ -67,7 +68,8 @@ def test_a_backup_with_images_leaves_the_reserve(full_cloud, tmp_path, capsys):
     (folder := tmp_path / "backups").mkdir()
     backup = ["backup", str(folder / "b.tar.gz"), "--state-dir", str(full_cloud.state), "--config-file", str(config)]
     assert run([*backup, "--with-images"]) == 1
-    assert ("another file system" in " ".join(capsys.readouterr().err.split()), list(folder.iterdir())) == (True, [])
+    assert "another file system" in " ".join(capsys.readouterr().err.split())
+    assert list(folder.iterdir()) == []
     assert run(backup) == 0
 
 

@@ -68,7 +68,8 @@ def test_the_owner_changes_the_version_and_the_guest_gets_it_at_its_next_start(c
 def test_an_unknown_version_is_refused(cloud, version):
     body = {"jetbridge:upgradeHardware": {"version": version}}
     response = cloud.client.post(f"/servers/{Guest.boot(cloud, {}).id}/action", json=body)
-    assert (response.status_code, "version" in response.text) == (400, True)
+    assert response.status_code == 400
+    assert "version" in response.text
 
 
 def test_flavor_keys_win_in_both_versions(cloud):

@@ -136,17 +136,26 @@ def test_the_admins_notice_follows_the_servers_that_are_in_the_way(launch, tmp_p
         return notice["sentence"]["text"], len(site.notices("admin"))
 
     text, count = told()
-    assert (f"first ({first}) of user bo" in text, second in text, third in text, count) == (True, True, True, 1)
+    assert f"first ({first}) of user bo" in text
+    assert second in text
+    assert third in text
+    assert count == 1
     site.remove(third)
     text, count = told()
-    assert (second in text, third in text, count) == (True, False, 1)
+    assert second in text
+    assert third not in text
+    assert count == 1
     site.remove(first)
     text, count = told()
-    assert (first in text, f"a server without a time limit: second ({second})" in text, count) == (False, True, 2)
+    assert first not in text
+    assert f"a server without a time limit: second ({second})" in text
+    assert count == 2
     site.remove(large)
     another = site.join(five, "bo")
     text, count = told()
-    assert (large in text, f"--cancel {another}" in text, count) == (False, True, 3)
+    assert large not in text
+    assert f"--cancel {another}" in text
+    assert count == 3
 
 
 @pytest.mark.slow

@@ -48,4 +48,6 @@ def test_a_manifest_cannot_send_control_characters_to_the_terminal(cloud, tmp_pa
     assert run(cloud, "import", "vm.tar") == 1
     assert run(cloud, "import", "vm.tar", "--flavor", flavor(cloud, {})) == 0
     shown = capsys.readouterr().err
-    assert ("key=" in shown, "Not in the export" in shown, CLEAR_SCREEN in shown) == (True, True, False)
+    assert "key=" in shown
+    assert "Not in the export" in shown
+    assert CLEAR_SCREEN not in shown

@@ -215,7 +215,8 @@ def test_an_oversized_inventory_fails_only_that_hosts_discovery(cloud, restart_h
     restart_h2(change)
     cloud.wait_connected("h2")
     errors = dict(cloud.sql("SELECT host, probe_error FROM compute_nodes"))
-    assert (reason in errors["h2"], errors["h1"]) == (True, None)
+    assert reason in errors["h2"]
+    assert errors["h1"] is None
     assert Guest.boot(cloud, KINDS["pci"], on="h1").running_on == ["h1"]
 
 

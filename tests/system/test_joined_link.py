@@ -193,7 +193,8 @@ def test_oversized_scheduler_hints_are_refused(cloud):
     server = {"name": "s", "flavorRef": flavor(cloud, {}), "imageRef": cloud.image(), "networks": "none"}
     hints = {"note": "x" * limits.SCHEDULER_HINTS.maximum}
     response = cloud.client.post("/servers", json={"server": server, "os:scheduler_hints": hints})
-    assert (response.status_code, "scheduler hints" in response.text) == (400, True)
+    assert response.status_code == 400
+    assert "scheduler hints" in response.text
 
 
 def test_large_arguments_and_results_pass_through_streams(cloud, monkeypatch):
@@ -244,7 +245,8 @@ def test_a_host_whose_sessions_keep_ending_is_down_with_the_cause_until_one_last
     monkeypatch.setattr(stability, "STABLE_SECONDS", 0)
     cloud.service.joined.tick()
     report = status(cloud, capsys)
-    assert ("1 up, 0 down" in report, "keep ending" in report) == (True, False)
+    assert "1 up, 0 down" in report
+    assert "keep ending" not in report
 
 
 def test_a_session_ends_when_another_process_has_taken_its_host(cloud):
@@ -312,7 +314,8 @@ def test_an_agent_that_connects_again_does_not_wait_for_its_earlier_connection(c
     monkeypatch.setattr(earlier, "answers", lambda seconds: pinged.append(seconds) or Link.answers(earlier, seconds))
     start_clone(run_id=earlier.hello.run_id)
     assert earlier.ended.wait(DEADLINE)
-    assert (earlier.failure, 5.0 in pinged) == ("the host has connected again", False)
+    assert earlier.failure == "the host has connected again"
+    assert 5.0 not in pinged
 
 
 def test_a_clone_is_refused_while_another_controller_keeps_the_hosts_session(cloud, start_clone, monkeypatch):

@@ -58,7 +58,8 @@ def test_a_host_of_another_fleet_is_logged_at_start_and_removed_with_its_service
         assert "in the database but missing from the fleet: a1, a2. They count as down" in cloud.log()
         assert delete_service(cloud, "b1").status_code == 409  # it is up
         refused = delete_service(cloud, "a2")
-        assert (refused.status_code, server_id in refused.text) == (409, True)
+        assert refused.status_code == 409
+        assert server_id in refused.text
         assert leftovers(cloud, "a2")
         assert delete_service(cloud, "a1").status_code == 204
         cloud.until(lambda: not leftovers(cloud, "a1"), "nothing is left of a1", lambda: leftovers(cloud, "a1"))

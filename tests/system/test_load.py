@@ -65,7 +65,8 @@ def test_the_list_the_history_and_the_metrics_show_a_servers_owner_and_load(load
 
 def test_only_the_flavor_key_gives_a_guest_the_port_and_the_reporter(loads, jetbridge):
     plain, reporting = (Guest(loads.cloud, loads.run(loads.flavor(gpus(1) | more))) for more in ({}, REPORTS))
-    assert ("org.jetbridge.load" in plain.xml, "org.jetbridge.load" in reporting.xml) == (False, True)
+    assert "org.jetbridge.load" not in plain.xml
+    assert "org.jetbridge.load" in reporting.xml
     files = json.loads(reporting.disk.with_name("disk.config").read_text())["files"]
     hook = json.loads(base64.b64decode(files["openstack/latest/vendor_data.json"]))["cloud-init"]
     assert jetbridge("load", "--reporter") == REPORTER
@@ -86,7 +87,8 @@ def test_the_port_follows_a_server_through_a_release_and_a_move(loads, jetbridge
     assert loads.load(guest.id)["load"]["gpu"] == 80
     guest.do("os-stop")
     assert loads.load(guest.id)["load"] is None
-    assert (run(["load", guest.id]), "not running" in capsys.readouterr().err) == (0, True)
+    assert run(["load", guest.id]) == 0
+    assert "not running" in capsys.readouterr().err
 
 
 def test_usage_gives_busy_hours_beside_held_hours(loads, jetbridge):

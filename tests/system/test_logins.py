@@ -87,7 +87,8 @@ def test_the_owner_learns_of_keys_that_a_replacement_has_left(cloud):
     guest.do("reboot", {"type": "HARD"})
     guest_prints(guest, f"jetbridge-login: {re.search('^id=(.*)', script_of(guest), re.M)[1]} keeps 2 unknown keys")
     confirm(guest)
-    assert (offer_of(guest)["unknown_keys"], "still has 2 other keys" in offer_of(guest)["message"]) == (2, True)
+    assert offer_of(guest)["unknown_keys"] == 2
+    assert "still has 2 other keys" in offer_of(guest)["message"]
 
 
 def test_a_password_is_stored_as_a_hash_until_it_is_applied_and_a_later_key_keeps_it(cloud):
@@ -157,7 +158,8 @@ def test_a_guest_of_an_earlier_release_is_referred_to_rescue_until_it_is_rebuilt
         ("rebuild", {"imageRef": snapshot, **key}),
     ):
         response = send(guest, action, argument)
-        assert (response.status_code, f"jetbridge rescue {guest.id}" in response.text) == (409, True)
+        assert response.status_code == 409
+        assert f"jetbridge rescue {guest.id}" in response.text
     guest.do("rebuild", {"imageRef": TINY_ID})
     guest.do("jetbridge:rekey", key)
 

@@ -181,7 +181,8 @@ def test_a_hosts_volume_neither_grows_nor_pins_another_hosts_volume_on_its_word(
     shared.hypervisor("h2").volumes.grow(own.id, 5000)
     shared.update_resources("h2")
     refusal = shared.client.post(f"{shared.url}/jetbridge/v1/disks/{snapshot}/recover")
-    assert (refusal.status_code, "on the same host" in refusal.text) == (409, True)
+    assert refusal.status_code == 409
+    assert "on the same host" in refusal.text
     assert shared.sql("SELECT DISTINCT size_gb, snapshot_of FROM volumes") == [(1, None)]
     for volume_id in (snapshot, other.id):
         file.with_stem(volume_id).unlink()

@@ -58,7 +58,9 @@ def test_a_shelved_disk_cannot_be_deleted_or_unprotected_and_has_no_size_limit(c
     unprotect = json.dumps([{"op": "replace", "path": "/protected", "value": False}])
     proxy = cloud.client.delete(f"/images/{url[-36:]}", headers={"OpenStack-API-Version": "compute 2.1"})
     for response in (cloud.client.patch(url, content=unprotect, headers=PATCH), cloud.client.delete(url), proxy):
-        assert (response.status_code, guest.id in response.text, "unset" in response.text) == (409, True, False)
+        assert response.status_code == 409
+        assert guest.id in response.text
+        assert "unset" not in response.text
     assert (guest.do("unshelve"), guest.read(), unused_disks(cloud)) == ("ACTIVE", guest.id, [])
 
 
@@ -99,7 +101,9 @@ def test_a_refusal_names_only_the_callers_own_servers(launch, tmp_path):
     teams.image = upload(cloud, visibility="public", owner=VISION)
     own, other = (teams.boot(flavor(cloud, {}), user)["id"] for user in ("ana", "bo"))
     refusal = teams.send("DELETE", image_url(cloud, teams.image), user="ana")
-    assert (refusal.status_code, own in refusal.text, other in refusal.text) == (409, True, False)
+    assert refusal.status_code == 409
+    assert own in refusal.text
+    assert other not in refusal.text
     assert "1 server of another project" in refusal.text
 
 
@@ -121,7 +125,8 @@ def test_a_guest_that_the_restore_forgot_keeps_its_image_and_becomes_a_server_ag
     addresses = cloud.sql("SELECT address FROM virtual_interfaces")
     restore()
     refusal = cloud.client.delete(image_url(cloud, image))
-    assert (refusal.status_code, f"train ({guest.id})" in refusal.text) == (409, True)
+    assert refusal.status_code == 409
+    assert f"train ({guest.id})" in refusal.text
     [disk] = unused_disks(cloud)
     assert f"jetbridge disks recover {disk['id']}" in audit(cloud)
     done = command(cloud, "disks", "recover", disk["id"])
@@ -268,7 +273,8 @@ def test_a_resize_that_was_reverted_after_the_backup_is_named_and_can_be_reverte
     restore()
     advice = f"openstack server resize revert {guest.id}"
     assert advice in audit(cloud)
-    assert (guest.attempt("confirmResize"), advice in guest.message) == ("VERIFY_RESIZE", True)
+    assert guest.attempt("confirmResize") == "VERIFY_RESIZE"
+    assert advice in guest.message
     assert (guest.do("revertResize"), guest.read()) == ("ACTIVE", "newest")
     check_agreement(cloud)
 

@@ -333,7 +333,8 @@ def test_a_confirmation_keeps_the_old_disk_when_the_new_one_is_gone(cloud):
     guest = Guest.boot(cloud, gpus(1))
     guest.do("migrate")
     shutil.rmtree(guest.disk.parent)
-    assert (guest.attempt("confirmResize"), "is missing" in guest.message) == ("VERIFY_RESIZE", True)
+    assert guest.attempt("confirmResize") == "VERIFY_RESIZE"
+    assert "is missing" in guest.message
     assert (guest.do("revertResize"), guest.read()) == ("ACTIVE", guest.id)
 
 

@@ -77,7 +77,8 @@ def test_a_server_boots_with_ports_of_an_external_neutron(
     )
     check_at_rest(cloud)
     response = cloud.client.get(f"{cloud.url}/network/v2.0/networks")
-    assert (response.status_code, service[1] in response.text) == (404, True)
+    assert response.status_code == 404
+    assert service[1] in response.text
 
 
 def test_a_port_that_can_not_be_bound_on_one_host_is_bound_on_another(
@@ -104,7 +105,8 @@ def test_an_attach_whose_binding_fails_leaves_the_device_free(
     service[0].dead.add(host_name)
     path, wanted = f"/servers/{server_id}/os-interface", {"interfaceAttachment": {"port_id": port["id"]}}
     response = cloud.client.post(path, json=wanted)
-    assert (response.status_code, "vif_type is binding_failed" in response.text) == (500, True)
+    assert response.status_code == 500
+    assert "vif_type is binding_failed" in response.text
     assert set(cloud.statuses()) == {"available"}
     assert (port["device_id"], port["binding:profile"].get("pci_slot")) == ("", None)
     check_at_rest(cloud)

@@ -71,4 +71,5 @@ def test_unpause_works_and_a_later_pause_by_the_owner_lasts(cloud, paused, monke
     cloud.wait(paused["id"], "PAUSED")
     cloud.agent("h1").periodic()
     server = cloud.show(paused["id"])
-    assert (server["status"], "fault" in server) == ("PAUSED", False)
+    assert server["status"] == "PAUSED"
+    assert "fault" not in server

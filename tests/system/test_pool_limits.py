@@ -81,7 +81,9 @@ def test_a_server_follows_its_read_only_share_when_its_host_withdraws_it(cloud):
     guest = boot(cloud, hints={"share": "set"})
     guest.do("os-stop")
     cloud.reload(two_hosts(first_shares={}))
-    assert (guest.do("os-start"), guest.host, "/data/set" in guest.xml) == ("ACTIVE", "h2", True)
+    assert guest.do("os-start") == "ACTIVE"
+    assert guest.host == "h2"
+    assert "/data/set" in guest.xml
     cloud.reload(two_hosts())
 
 
@@ -97,7 +99,9 @@ def test_an_edit_after_the_release_ends_the_move_before_the_copy(cloud, tmp_path
     guest.do("os-stop")
     attach_disk(guest, f"{tmp_path}/data.img")
     Guest.boot(cloud, GPU)
-    assert (guest.attempt("os-start"), guest.host, "data.img" in guest.xml) == ("SHUTOFF", "h1", True)
+    assert guest.attempt("os-start") == "SHUTOFF"
+    assert guest.host == "h1"
+    assert "data.img" in guest.xml
     assert "added by hand" in guest.message
     guest.attempt("os-start")
     assert "only on its own host, because its guest has disk" in guest.message

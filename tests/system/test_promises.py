@@ -206,6 +206,7 @@ def test_a_port_does_not_take_a_reserved_function(tmp_path):
         first, second = ({"interfaceAttachment": {"port_id": new_port(cloud)}} for _ in range(2))
         team.ok("POST", path, first)
         refused = team.send("POST", path, second)
-        assert (refused.status_code, "promised to a reservation" in refused.text) == (409, True)
+        assert refused.status_code == 409
+        assert "promised to a reservation" in refused.text
         team.cancel(reservation)
         team.ok("POST", path, second)

@@ -74,6 +74,7 @@ def test_a_purge_keeps_usage_living_servers_and_servers_in_cleanup(cloud, capsys
     assert usage() == before
     assert purge()["servers"] == 0
     listed = {each["id"] for each in cloud.client.get("/servers/detail?deleted=true").json()["servers"]}
-    assert (ran in listed, refused in listed) == (True, False)
+    assert ran in listed
+    assert refused not in listed
     for path in ("servers/{}/verdicts", "servers/{}/journey", "console/journeys/{}"):
         assert cloud.client.get(f"{cloud.url}/jetbridge/v1/{path.format(ran)}").status_code in (200, 404)

@@ -160,7 +160,8 @@ def test_a_hint_shortens_the_wait_and_cannot_extend_it(queue):
     assert "No valid host" in queue.refusal("wait-one", hints={"wait": "0"})
     for value in "2d", "soon":
         response = queue.create("wait-one", hints={"wait": value})
-        assert (response.status_code, "at most 1d" in response.text) == (400, True)
+        assert response.status_code == 400
+        assert "at most 1d" in response.text
 
 
 @pytest.mark.parametrize("flavor", ["wait-three", "wait-trait"])
@@ -228,7 +229,8 @@ def test_no_request_that_does_not_wait_takes_a_promised_device(queue):
         response = queue.send("POST", f"/servers/{server}/action", {action: argument}, "ana")
         assert (response.status_code, PROMISED in response.text) == (409, True), response.text
     assert PROMISED in json.dumps(queue.ok("GET", "/jetbridge/v1/dry-run?flavor=one", user="ana"))
-    assert (queue.capacity("one")["fits"], PROMISED in queue.capacity("one")["reason"]) == (0, True)
+    assert queue.capacity("one")["fits"] == 0
+    assert PROMISED in queue.capacity("one")["reason"]
     queue.remove(holder)
     queue.active(large)
 
@@ -241,7 +243,8 @@ def test_a_time_limit_is_not_extended_while_its_device_is_promised(queue):
     queue.join("wait-two", "bo")
     queue.ok("POST", f"/jetbridge/v1/servers/{other}/deadline", {"extend": "30m"})
     response = queue.send("POST", path, {"extend": "1h"})
-    assert (response.status_code, "promised" in response.text) == (409, True)
+    assert response.status_code == 409
+    assert "promised" in response.text
 
 
 @pytest.mark.slow

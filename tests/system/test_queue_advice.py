@@ -65,7 +65,8 @@ def test_explain_says_that_a_stopped_server_holds_up_the_queue(queue, command):
     server = queue.join("wait-one")
     text = command("explain", server)
     assert "A stopped server of another project" in text
-    assert ("forgotten" in text, holder in text) == (False, False)
+    assert "forgotten" not in text
+    assert holder not in text
     assert f"jetbridge release {holder}" in command("explain", server, user="admin")
 
 
@@ -98,7 +99,8 @@ def test_a_refused_resize_does_not_offer_the_queue(queue):
     queue.run("one", "bo")
     assert "--hint wait=" in queue.refusal("one")
     text = conflict(queue, queue.run("cpu"), "resize", {"flavorRef": "one"})
-    assert ("Another project is using" in text, "queue" in text) == (True, False)
+    assert "Another project is using" in text
+    assert "queue" not in text
 
 
 def test_a_long_refusal_is_shown_whole(queue):
@@ -111,13 +113,15 @@ def test_capacity_sends_only_admins_to_an_admin_command(queue, command):
     queue.run("one", "bo")
     assert "jetbridge devices" in command("capacity", "--json", user="admin")
     text = command("capacity", "--json")
-    assert ("none of them free" in text, "jetbridge devices" in text) == (True, False)
+    assert "none of them free" in text
+    assert "jetbridge devices" not in text
 
 
 def test_a_key_without_its_prefix_and_a_hint_with_one_are_reported(queue, command):
     assert "did you mean jetbridge:release_on_stop?" in command("explain", queue.run("no-prefix"))
     response = queue.create("wait-one", hints={"jetbridge:wait": "0"})
-    assert (response.status_code, "The hint's name is wait" in response.text) == (400, True)
+    assert response.status_code == 400
+    assert "The hint's name is wait" in response.text
 
 
 def test_an_admin_sees_the_project_of_each_request_and_reservation(queue, command):

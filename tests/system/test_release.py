@@ -178,7 +178,8 @@ def test_a_port_that_was_attached_while_released_is_there_after_the_start(cloud)
     post(cloud, f"/compute/v2.1/servers/{guest.id}/os-interface", {"interfaceAttachment": {"port_id": port}})
     [function] = guest.devices
     guest.do("os-start")
-    assert (function in guest.devices, len(guest.devices)) == (True, 2)
+    assert function in guest.devices
+    assert len(guest.devices) == 2
     check_agreement(cloud)
 
 

@@ -143,7 +143,8 @@ def test_the_openstack_client_fails_at_once_instead_of_waiting_or_printing_compl
     with openstack_client(cloud) as openstack:
         for words in (("resize", "--flavor", "gpu", small), ("unshelve", shelved), ("migrate", small)):
             result = openstack.run("server", *words, "--wait")
-            assert (result.code, "Complete" in result.out) == (1, False)
+            assert result.code == 1
+            assert "Complete" not in result.out
             assert "No valid host" in result.err
             assert words[0] == "migrate" or f"openstack server stop {holder}" in result.err
         openstack.ok("server", "stop", holder)

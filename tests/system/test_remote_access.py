@@ -88,7 +88,8 @@ def test_an_invited_member_works_with_both_clients_and_changes_the_password(mach
     assert "refused the credentials" in jetbridge("servers", code=1)
     assert "refused the password" in jetbridge("login", machine.url, typed="wrong\n", code=1)
     jetbridge("login", machine.url, typed="third secret\n")
-    assert ("vm" in jetbridge("servers"), list(cloud_entries(clouds))) == (True, ["work", "jetbridge"])
+    assert "vm" in jetbridge("servers")
+    assert list(cloud_entries(clouds)) == ["work", "jetbridge"]
     as_root("remove", "ann")
     assert "refused the credentials" in jetbridge("servers", code=1)
 

@@ -123,7 +123,8 @@ def test_an_iso_boots_first_with_the_servers_firmware_and_buses_but_without_its_
     assert len(set(targets := domain.xpath("devices/disk/target/@dev"))) == len(targets) == 3
     assert (domain.findtext("os/nvram"), domain.find("devices/tpm")) == (str(root.parent / "rescue/nvram.fd"), None)
     delete = cloud.client.delete(f"{cloud.url}/image/v2/images/{iso}")
-    assert (delete.status_code, "rescue system of" in delete.text) == (409, True)
+    assert delete.status_code == 409
+    assert "rescue system of" in delete.text
     guest.do("unrescue")
     assert parse_xml(guest.xml).find("devices/tpm") is not None
     cloud.client.delete(f"{cloud.url}/image/v2/images/{iso}").raise_for_status()
@@ -140,7 +141,8 @@ def test_a_server_on_a_volume_is_rescued_from_that_volumes_image(cloud):
     assert guest.do("unrescue") == "ACTIVE"
     storage.ok("POST", f"/volumes/{volume}/action", {"os-unset_image_metadata": {"key": "image_id"}})
     status, message = refusal(guest, "rescue")
-    assert (status, "--image" in message) == (400, True)
+    assert status == 400
+    assert "--image" in message
 
 
 def test_a_released_server_is_rescued_without_a_gpu_while_others_have_them_all(cloud):
@@ -160,7 +162,8 @@ def test_other_actions_are_refused_until_the_rescue_ends(cloud):
     offered = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/allowed-actions").json()["actions"]
     assert set(offered) == {"unrescue", "stop", "rekey", "change-password", "reset-state", "delete", "force-delete"}
     status, message = refusal(guest, "createImage", {"name": "s"})
-    assert (status, f"jetbridge unrescue {guest.id}" in message) == (409, True)
+    assert status == 409
+    assert f"jetbridge unrescue {guest.id}" in message
     assert guest.do("os-stop") == "SHUTOFF"
     assert_no_rescue_is_left(cloud, root)
     assert refusal(guest, "unrescue")[0] == 409
@@ -229,7 +232,8 @@ def test_a_failed_rescue_leaves_the_server_as_it_was(cloud, call, released):
     failing = hosts()
     failing["hosts"][0]["simulate"] = {"fail": {call: {"error": f"it broke ({guest.id})", "times": 1}}}
     cloud.reload(failing)
-    assert (guest.attempt("rescue"), "it broke" in guest.message) == (status, True)
+    assert guest.attempt("rescue") == status
+    assert "it broke" in guest.message
     assert (guest.disk, cloud.show(guest.id).get("jetbridge:footprint")) == (root, "disks_only" if released else None)
     assert_no_rescue_is_left(cloud, root)
 
@@ -241,7 +245,8 @@ def test_a_released_server_that_must_stay_is_refused_if_its_host_has_no_room(lau
     guest.do("os-stop")
     Guest.boot(cloud, {}, ram=2048)
     status, message = refusal(guest, "rescue")
-    assert (status, "No valid host" in message) == (409, True)
+    assert status == 409
+    assert "No valid host" in message
 
 
 def test_the_commands(cloud, tmp_path, capsys):

@@ -33,7 +33,8 @@ def test_freeing_a_server_in_a_reservation_is_advised_only_to_a_request_that_cou
     holder = lab.run(reserved)
     assert f"openstack server stop {holder}" in advice(lab, reserved)
     refusal = advice(lab, other)
-    assert ("such resources in a reservation" in refusal, holder in refusal) == (True, False)
+    assert "such resources in a reservation" in refusal
+    assert holder not in refusal
 
 
 def test_a_release_is_not_advised_if_the_server_would_keep_the_missing_drive(lab):

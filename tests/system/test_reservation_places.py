@@ -131,7 +131,8 @@ def test_limits_and_quotas_apply_to_the_whole_period(team):
     team.limit(GPU=1)
     team.reserve(flavor, start=in_hours(6 * 24 + 2))
     refusal = team.change(first, duration="6d3h").text
-    assert ("Quota exceeded" in refusal, "reservations for the same period" in refusal) == (True, True)
+    assert "Quota exceeded" in refusal
+    assert "reservations for the same period" in refusal
     for fields in (
         {},
         {"end": "soon"},

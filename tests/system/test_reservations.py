@@ -103,7 +103,8 @@ def test_a_reservation_relies_only_on_time_limits_to_free_devices_and_names_the_
     deadline = teams.ok("GET", f"/jetbridge/v1/servers/{server}/deadline")["deadline"]
 
     never = teams.refused(409, plain, count=2, start=in_hours(500))
-    assert (never["earliest"], "without a time limit" in never["message"]) == (None, True)
+    assert never["earliest"] is None
+    assert "without a time limit" in never["message"]
     assert "even if they were empty" in teams.refused(409, plain, count=3)["message"]
     later = teams.refused(409, plain)
     assert timedelta() <= parse_time(later["earliest"]) - parse_time(deadline) <= timedelta(seconds=1)
@@ -111,7 +112,8 @@ def test_a_reservation_relies_only_on_time_limits_to_free_devices_and_names_the_
     assert not any(word in json.dumps([never, later]) for word in ("their-secret", "speech", "h1", "h2", server))
 
     granted = teams.reserve(plain, start=later["earliest"])
-    assert (granted["status"], "hosts" in granted) == ("scheduled", False)
+    assert granted["status"] == "scheduled"
+    assert "hosts" not in granted
     assert teams.shown(granted, "admin")["hosts"] == [host_of(teams.cloud.show(server))]
     assert teams.ok("GET", f"{PATH}?ended=true", user="bo")["reservations"] == []
 
@@ -121,7 +123,9 @@ def test_a_time_limit_is_extended_only_until_a_reservation_needs_the_device(team
     teams.reserve(flavor, count=2, start=in_hours(3))
     path = f"/jetbridge/v1/servers/{teams.run(flavor, 'bo')}/deadline"
     refused = teams.send("POST", path, {"extend": "2h"}, "bo")
-    assert (refused.status_code, "promised" in refused.text, "at most 1h5" in refused.text) == (409, True, True)
+    assert refused.status_code == 409
+    assert "promised" in refused.text
+    assert "at most 1h5" in refused.text
     teams.ok("POST", path, {"extend": "1h"}, "bo")
     assert 7000 < teams.ok("GET", path)["seconds_left"] <= 7200
 
@@ -147,7 +151,8 @@ def test_a_failed_card_is_replaced_or_the_owner_sees_the_risk(teams, capsys):
         assert placement() == (["h2"], 1)
         assert teams.command("list") == 0
         output = capsys.readouterr()
-        assert ("scheduled, at risk" in output.out, "demo is at risk" in output.err) == (True, True)
+        assert "scheduled, at risk" in output.out
+        assert "demo is at risk" in output.err
     finally:
         for name in "h1", "h2":
             teams.set_device(name, 1, "enable")

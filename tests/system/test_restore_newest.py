@@ -259,7 +259,8 @@ def test_the_members_of_a_group_return_after_the_loss_of_their_host(every_device
         assert [(each.do("os-start"), each.read()) for each in pair] == [("ACTIVE", kind) for kind in kinds]
     else:
         [stuck] = outcome["cannot_start"]
-        assert (stuck["id"], "anti-affinity group pair" in stuck["reason"]) == (pair[0].id, True)
+        assert stuck["id"] == pair[0].id
+        assert "anti-affinity group pair" in stuck["reason"]
 
 
 def test_a_disk_that_is_larger_than_its_record_returns_whole(nightly):

@@ -77,7 +77,9 @@ def test_the_quota_decides_the_start_and_a_member_cannot_restore(nightly):
 
     result = nightly("restore", "vm", "--json")
     copy = Guest(cloud, result["id"])
-    assert (result["status"], "cores" in result["cannot_start"], copy.read()) == ("SHUTOFF", True, "vm")
+    assert result["status"] == "SHUTOFF"
+    assert "cores" in result["cannot_start"]
+    assert copy.read() == "vm"
     assert nightly.teams.send("POST", f"/servers/{copy.id}/action", {"os-start": None}, "ana").status_code == 403
     assert "instances" in nightly("restore", "vm", code=1)
     guest.do("os-stop")
@@ -120,7 +122,8 @@ def test_a_server_that_must_wait_is_stored_on_a_host_that_can_run_it(launch):
     guest = Guest.boot(cloud, GPU)
     Volume.attached_with_marker(guest)
     copy, reason = restored(cloud, archive_of(guest))
-    assert (copy.host, "No valid host" in reason) == ("h1", True)
+    assert copy.host == "h1"
+    assert "No valid host" in reason
     assert "fetch_disk" not in (cloud.state / "sim/h1/journal.jsonl").read_text()
 
 
@@ -134,7 +137,9 @@ def test_a_restored_server_does_not_take_a_reserved_gpu(launch, tmp_path):
     site.delete({"id": guest.id})
     reservation = site.reserve(card, "bo")
     copy, reason = restored(cloud, content)
-    assert (cloud.show(copy.id)["status"], copy.read(), "reserv" in reason) == ("SHUTOFF", "saved", True)
+    assert cloud.show(copy.id)["status"] == "SHUTOFF"
+    assert copy.read() == "saved"
+    assert "reserv" in reason
     assert {site.run(card, "bo")} == site.servers_in(reservation)
 
 
@@ -150,7 +155,8 @@ def test_a_released_server_s_backup_starts_with_its_whole_flavor(launch):
 def test_a_lack_of_disk_space_refuses_it_before_the_upload(launch):
     cloud = launch(fleet(host("h1", [], disk_gb=100)))
     response = restore_as_new(cloud, archive_of(Guest.boot(cloud, {}, disk=60)), check=True)
-    assert (response.status_code, "No host can store the disks" in response.text) == (409, True)
+    assert response.status_code == 409
+    assert "No host can store the disks" in response.text
 
 
 def test_if_the_space_is_taken_during_the_upload_nothing_is_left(launch):

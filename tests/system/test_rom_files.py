@@ -125,7 +125,8 @@ def test_an_edit_of_a_released_server_is_named_by_the_start_that_drops_it(cloud,
     edit(guest, old, new)
     assert named in audit_text(cloud)
     guest.do("os-start")
-    assert (named in last_action_details(guest), ";" in last_action_details(guest)) == (True, False)
+    assert named in last_action_details(guest)
+    assert ";" not in last_action_details(guest)
     assert audit_text(cloud) == ""
 
 

@@ -85,7 +85,9 @@ def test_hosts_follow_boots_rules_moves_and_a_revocation_without_a_periodic_pass
     ]
     (port,) = state(cloud, "h1").local.ports
     xml = next(iter(cloud.domains("h1").values()))["xml"]
-    assert (HOST_NETWORK in xml, tap_name(port.mac) in xml, "filterref" in xml) == (True, True, False)
+    assert HOST_NETWORK in xml
+    assert tap_name(port.mac) in xml
+    assert "filterref" not in xml
     second = boot(cloud, "h2")
     both = {address(cloud, first): "h1", address(cloud, second): "h2"}
     cloud.until(lambda: directory(cloud, "h1") == directory(cloud, "h2") == both, "both hosts know both guests")

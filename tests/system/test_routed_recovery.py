@@ -117,7 +117,8 @@ def test_a_server_is_not_recovered_into_a_group_that_allows_more_than_it_did(lau
     routed.sync(cloud)
     assert "repeat any later removal" in restore(cloud, lost=True)
     assert recover(cloud, "--all") == 0
-    assert (team.groups_of(server), "server add security group" in capsys.readouterr().err) == (["default"], True)
+    assert team.groups_of(server) == ["default"]
+    assert "server add security group" in capsys.readouterr().err
 
 
 def test_the_hosts_of_a_lost_controller_bring_back_addresses_and_current_groups(tmp_path, capsys):

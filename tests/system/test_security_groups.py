@@ -44,7 +44,8 @@ def team(shared):
 
 
 def test_a_server_from_before_the_routed_network_keeps_its_unfiltered_port(team):
-    assert (team.before_adoption.status_code, "jetbridge network adopt" in team.before_adoption.text) == (400, True)
+    assert team.before_adoption.status_code == 400
+    assert "jetbridge network adopt" in team.before_adoption.text
     port, shown = team.listed("ports", f"device_id={team.old}")[0], team.cloud.show(team.old)
     assert (port["network_id"], port["binding:vif_details"]) == (LIBVIRT_DEFAULT_ID, {"port_filter": False})
     assert (list(shown["addresses"]), shown["security_groups"]) == (["libvirt-default"], [{"name": "default"}])
@@ -131,7 +132,8 @@ def test_address_groups_and_floating_ip_follow_a_server_everywhere(team):
 
 def test_a_server_without_a_network_takes_only_the_default_group(team):
     refused = team.create(team.small, networks="none", security_groups=[{"name": "early"}])
-    assert (refused.status_code, "early would have no effect" in refused.text) == (400, True)
+    assert refused.status_code == 400
+    assert "early would have no effect" in refused.text
     assert team.boot(team.small, networks="none", security_groups=[{"name": "default"}])["addresses"] == {}
 
 

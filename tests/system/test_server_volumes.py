@@ -223,7 +223,8 @@ def test_a_server_boots_from_a_volume_and_takes_no_root_disk(cloud):
     assert "root device" in root.detach(guest).text
     for action, argument in (("createImage", {"name": "x"}), ("rebuild", {"imageRef": cloud.image()})):
         response = cloud.client.post(f"/servers/{guest.id}/action", json={action: argument})
-        assert (response.status_code, "boots from a volume" in response.text) == (400, True)
+        assert response.status_code == 400
+        assert "boots from a volume" in response.text
     images = cloud.sql("SELECT id FROM images")
     guest.resize(GPU, disk=0)
     for action in ("confirmResize", "os-stop", "jetbridge:release", "os-start", "shelve"):

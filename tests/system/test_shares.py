@@ -110,7 +110,8 @@ def test_an_import_gets_only_the_shares_that_it_asks_for(teams, tmp_path, capsys
     copy = json.loads(jetbridge("import", file, "--share", "set", "--json")[1])["id"]
     assert shares_of(teams, copy) == {"set": EXPECTED_MOUNTS["set"]}
     code, text = jetbridge("import", file, "--share", "results", user="bo")
-    assert (code, "no such share. Use one of: set." in text) == (1, True)
+    assert code == 1
+    assert "no such share. Use one of: set." in text
 
 
 def test_the_number_of_shares_is_limited(teams):
@@ -235,9 +236,11 @@ def test_added_and_removed_shares_apply_at_the_next_start(teams, reboot):
     do(teams, server, "reboot", {"type": reboot})
     assert (shares_of(teams, server), config_drive(teams, server)["shares"]) == (EXPECTED_MOUNTS, b"set\nresults\n")
     assert change(teams, server, "--remove", "set", "--remove", "results") == 0
-    assert (shares_of(teams, server), "share" in audit(teams)) == (EXPECTED_MOUNTS, False)
+    assert shares_of(teams, server) == EXPECTED_MOUNTS
+    assert "share" not in audit(teams)
     do(teams, server, "reboot", {"type": reboot})
-    assert (shares_of(teams, server), "shares" in config_drive(teams, server)) == ({}, False)
+    assert shares_of(teams, server) == {}
+    assert "shares" not in config_drive(teams, server)
 
 
 def test_only_a_share_of_the_project_and_the_host_can_be_added(teams):
@@ -255,7 +258,8 @@ def test_a_mount_point_is_shown_only_where_the_guest_mounts_the_share(teams, cap
     installer = add_iso(teams.cloud, os_type="windows", visibility="public")
     assert change(teams, teams.boot(teams.small, hints={"share": "set"}, imageRef=installer)["id"]) == 0
     output = capsys.readouterr()
-    assert ("/shares/set" in output.out, "WinFsp" in output.err) == (False, True)
+    assert "/shares/set" not in output.out
+    assert "WinFsp" in output.err
     earlier = teams.boot(teams.small, hints={"share": "set"})["id"]
     teams.cloud.execute_sql("UPDATE instances SET lacks_login_hook = :yes WHERE uuid = :id", yes=True, id=earlier)
     listed = teams.ok("PUT", f"/jetbridge/v1/servers/{earlier}/shares/results")["shares"]

@@ -16,7 +16,8 @@ def test_a_nic_without_a_free_port_is_refused_with_advice_that_works(tmp_path):
         path = f"/servers/{guest.id}/os-interface"
         *accepted, refused = (cloud.client.post(path, json={"interfaceAttachment": {}}) for _ in range(SPARE_PORTS + 1))
         assert [each.status_code for each in accepted] == [200] * SPARE_PORTS
-        assert (refused.status_code, "Stop the server" in refused.text) == (409, True)
+        assert refused.status_code == 409
+        assert "Stop the server" in refused.text
         assert len(cloud.client.get(path).json()["interfaceAttachments"]) == SPARE_PORTS
         guest.do("os-stop")
         assert cloud.client.post(path, json={"interfaceAttachment": {}}).status_code == 200

@@ -104,7 +104,8 @@ def test_a_start_is_retried_only_if_the_iommu_group_is_busy(launch: Launch) -> N
     assert run_action(cloud, server_id, "os-start")["status"] == "SHUTOFF"
     assert start_results(cloud) == [True, False, False]
     [event] = last_action(cloud, server_id)["events"]
-    assert (event["result"], "error getting device from group 12" in event["details"]) == ("Error", True)
+    assert event["result"] == "Error"
+    assert "error getting device from group 12" in event["details"]
     cloud.reload(fleet_with_vgpu(**failing("internal error: qemu unexpectedly closed the monitor", 1)))
     assert run_action(cloud, server_id, "os-start")["status"] == "SHUTOFF"
     assert start_results(cloud) == [True, False, False, False]

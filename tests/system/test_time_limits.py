@@ -148,7 +148,8 @@ def test_a_resize_to_a_limit_that_has_already_ended_is_refused(teams):
     server = teams.boot("one-month")["id"]
     backdate_start(teams, hours=9)
     response = act(teams, server, "resize", {"flavorRef": "two-8h"})
-    assert (response.status_code, "A new period begins" in response.text) == (409, True)
+    assert response.status_code == 409
+    assert "A new period begins" in response.text
 
 
 def test_an_owner_cannot_postpone_the_shelve_by_keeping_the_server_busy(teams):
@@ -262,7 +263,8 @@ def test_a_migration_keeps_anti_affinity(teams):
     hints = {"group": teams.ok("POST", "/os-server-groups", body, "ana")["server_group"]["id"]}
     server, _ = (teams.boot("one", hints=hints)["id"] for _ in range(2))
     refused = teams.send("POST", f"/servers/{server}/action", {"migrate": None})
-    assert (refused.status_code, "ServerGroupAntiAffinityFilter" in refused.text) == (409, True)
+    assert refused.status_code == 409
+    assert "ServerGroupAntiAffinityFilter" in refused.text
 
 
 def set_limit(teams, server, limit, user="admin"):

@@ -129,7 +129,9 @@ def test_ctrl_c_ends_forward_with_an_open_connection(teams):
         local.sendall(b"x")
         assert local.recv(1) == b"x"
         process.send_signal(signal.SIGINT)
-        assert (process.wait(60), "Traceback" in process.stderr.read(), local.recv(1)) == (130, False, b"")
+        assert process.wait(60) == 130
+        assert "Traceback" not in process.stderr.read()
+        assert local.recv(1) == b""
 
 
 def test_a_message_is_limited(teams):
@@ -159,7 +161,8 @@ def test_ssh_gets_the_login_the_options_and_the_tunnel(teams):
     assert "secret" not in settings
     assert "user root" in ssh("root@vm", "-G").stdout.splitlines()
     refused = ssh("vm", "true")
-    assert (refused.returncode, "A simulated guest has no shell." in refused.stderr) == (255, True)
+    assert refused.returncode == 255
+    assert "A simulated guest has no shell." in refused.stderr
 
 
 @on_both_deployments

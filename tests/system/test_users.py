@@ -112,7 +112,8 @@ def test_a_removed_user_of_the_password_file_is_also_refused_on_placements_own_p
 def test_the_last_admin_who_can_log_in_stays(service):
     service.invite("future-admin", roles=["admin"])
     for response in (service.send("DELETE /users/root"), service.send("PATCH /users/root", {"roles": ["member"]})):
-        assert (response.status_code, "last user with the role admin" in response.text) == (409, True)
+        assert response.status_code == 409
+        assert "last user with the role admin" in response.text
 
 
 @pytest.mark.parametrize(
@@ -130,4 +131,6 @@ def test_the_last_admin_who_can_log_in_stays(service):
 )
 def test_an_invalid_user_is_refused(service, body, status, text):
     response = service.send("POST /users", body)
-    assert (response.status_code, text in response.text, service.user("x")) == (status, True, None)
+    assert response.status_code == status
+    assert text in response.text
+    assert service.user("x") is None

@@ -54,7 +54,8 @@ def test_a_refused_or_failed_upload_leaves_no_image(storage, tmp_path):
     file = storage.file(volume)
     file.rename(tmp_path / "away")
     image = storage.upload(volume, protected=True)
-    assert ("has no file" in storage.wait(volume)["fault"], storage.image(image)) == (True, None)
+    assert "has no file" in storage.wait(volume)["fault"]
+    assert storage.image(image) is None
     (tmp_path / "away").rename(file)
 
     Volume(cloud, volume).attach(Guest.boot(cloud, {})).raise_for_status()
@@ -75,7 +76,8 @@ def test_os_detach_frees_the_boot_volume_of_a_stopped_server_which_starts_again_
     assert volume.status == "available"
     for action in ({"os-start": None}, {"reboot": {"type": "HARD"}}, {"migrate": None}):
         response = cloud.client.post(f"/servers/{guest.id}/action", json=action)
-        assert (response.status_code, "no longer has its boot volume" in response.text) == (409, True)
+        assert response.status_code == 409
+        assert "no longer has its boot volume" in response.text
     check_audit(cloud)
     data = Volume.create(cloud)
     for each in data, volume:

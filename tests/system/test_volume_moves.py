@@ -112,7 +112,8 @@ def test_a_revert_whose_copy_fails_leaves_the_server_with_its_volume(cloud, gues
 def test_a_failed_move_leaves_the_server_on_its_host_with_its_volume(cloud, guest, volume, simulate, call):
     simulate(h2={"fail": {call: FAILING}})
     assert (guest.attempt("migrate"), guest.running_on, volume.read_in(guest)) == ("ACTIVE", ["h1"], volume.id)
-    assert ("injected" in guest.message, copies_to(cloud, "h1", volume)) == (True, 0)
+    assert "injected" in guest.message
+    assert copies_to(cloud, "h1", volume) == 0
 
 
 def test_a_released_server_starts_on_another_host_with_its_volume(cloud, guest, volume):
@@ -178,7 +179,8 @@ def test_an_attach_whose_copy_fails_frees_the_volume(cloud, guest, volume, simul
     successor = Guest.boot(cloud, GPU, on="h2")
     simulate(h2={"fail": {"fetch_volume": {**FAILING, "error": "no attach"}}})
     refused = volume.attach(successor)
-    assert (refused.status_code, "no attach" in refused.text) == (409, True)
+    assert refused.status_code == 409
+    assert "no attach" in refused.text
     assert (volume.status, volume.host, read_data(volume.file)) == ("available", "h1", volume.id)
 
 

@@ -89,7 +89,8 @@ def test_another_systems_guest_takes_memory_while_it_runs(rig, remove_foreign):
         return next(each["fits"] for each in rig.get("capacity")["flavors"] if each["name"] == "twenty")
 
     start_foreign(rig, 20)
-    assert (fits(), "20992 reserved" in rig.refused(None, ram=20 * GIB)) == (0, True)
+    assert fits() == 0
+    assert "20992 reserved" in rig.refused(None, ram=20 * GIB)
     rig.connection.destroy_domain("desktop")
     rig.set()
     assert fits() == 1

@@ -88,7 +88,8 @@ def test_missing_libvirt_firmware_and_permissions_are_reported(tmp_path):
 
 def test_guests_paused_on_a_full_disk_are_named_without_a_service(tmp_path):
     result = examine(Machine("h", Settings()), replace(probe_of(tmp_path, {}), paused=("1234-abcd",)))
-    assert (problems(result), "1234-abcd" in str(result)) == ({"host.space"}, True)
+    assert problems(result) == {"host.space"}
+    assert "1234-abcd" in str(result)
 
 
 def test_doctor_measures_the_installed_state_folder_and_uses_its_host_name(tmp_path, monkeypatch, capsys):

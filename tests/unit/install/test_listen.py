@@ -145,7 +145,9 @@ def test_a_new_authority_first_names_whom_it_cuts_off_but_a_renewal_names_nobody
     files = ("--cert", own.cert_file, "--key", own.key_file, "--ca", own.ca_file)
     output = init("--listen", "127.0.0.1", *files, "--dry-run")
     assert re.search("cuts off the users admin, ana, .* `jetbridge user invite NAME`", output)
-    assert ("gpu7" in output, "Safari" in output, "Python 3.13" in output) == (False, False, False)
+    assert "gpu7" not in output
+    assert "Safari" not in output
+    assert "Python 3.13" not in output
     (root / TLS / "server.pem").unlink()
     assert not re.search("cuts? off", init("--listen", "127.0.0.1", "--yes"))
 
