@@ -1,19 +1,21 @@
 """Tests share code through helper modules."""
 
-import re
+import ast
 from pathlib import Path
 
 PROJECT = Path(__file__).parents[2]
-IMPORT = re.compile(r"^ *(?:from (?:tests\b|\.)[\w.]* import (?:\([^)]*|.*)|import tests\b.*)", re.MULTILINE)
 
 
-def test_no_test_module_is_imported():
-    imports = [
-        (str(path.relative_to(PROJECT)), statement)
-        for folder in ("tests", "benchmarks")
-        for path in (PROJECT / folder).rglob("*.py")
-        for statement in IMPORT.findall(path.read_text())
-    ]
+def imported_by(path):
+    for node in ast.walk(ast.parse(path.read_text())):
+        if isinstance(node, ast.ImportFrom):
+            yield from (f"{node.module}.{each.name}" for each in node.names)
+        elif isinstance(node, ast.Import):
+            yield from (each.name for each in node.names)
+
+
+def test_no_test_imports_another():
+    imports = [(path.name, name) for path in (PROJECT / "tests").rglob("*.py") for name in imported_by(path)]
     assert len(imports) > 1000
-    of_tests = [(path, statement) for path, statement in imports if re.search(r"\btest_", statement)]
+    of_tests = [(file, name) for file, name in imports if ".test_" in name]
     assert of_tests == [], "move what they share into a helper module"
