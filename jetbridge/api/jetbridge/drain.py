@@ -231,6 +231,8 @@ def _volume_view(move: Move) -> PlannedVolumeMove:
 
 
 def view(conn: Connection, drain: Operation) -> DrainView:
+    host = drain.fields.source_host
+    assert host is not None
     moves = [Move(**each) for each in drain.fields.moves]
     moving = servers.get_many(conn, [move.server for move in moves if move.state == "moving"])
     progress: dict[str, int | None] = {uuid: server.progress for uuid, server in moving.items()}
@@ -241,7 +243,7 @@ def view(conn: Connection, drain: Operation) -> DrainView:
 
     return {
         "id": drain.id,
-        "host": drain.fields.source_host,
+        "host": host,
         "running": drain.state in UNFINISHED,
         "cancelled": drain.fields.cancelled,
         "started_at": f"{drain.created_at:%Y-%m-%dT%H:%M:%SZ}",
