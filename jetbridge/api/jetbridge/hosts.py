@@ -196,7 +196,7 @@ def reload_fleet(context: RequestContext, services: ApiServices) -> FleetReload:
     replies = [_reload_process(context, services, host, check_only=False) for host in host_by_process.values()]
 
     def merged(field: str) -> list[str]:
-        return [name for reply in replies for name in reply[field]]
+        return [name for reply in replies for name in reply.get(field, ())]
 
     left_out = [set(reply["left_out"]) for reply in replies]
     return {
