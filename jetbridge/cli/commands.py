@@ -54,6 +54,8 @@ PANELS = (
             "quota": "member.quota:quota",
         },
         rare={
+            "whoami": "member.account:whoami",
+            "logout": "member.account:logout",
             "usage": "member.usage:usage",
             "load": "member.server_load:load",
             "release": "member.start_stop:release",

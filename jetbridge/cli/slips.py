@@ -2,6 +2,14 @@
 
 from __future__ import annotations
 
+
+def _elsewhere(in_console: str, command: str) -> str:
+    return (
+        f"Use {in_console} in the web console, whose address `jetbridge whoami` shows. With python-openstackclient,"
+        f" use `openstack {command}`"
+    )
+
+
 _ADVICE = {
     "ls ps show info describe": "`jetbridge list` shows your servers",
     "rm del remove destroy terminate": "`jetbridge delete NAME` deletes a server, with its files",
@@ -10,7 +18,7 @@ _ADVICE = {
     "resume boot wake": "`jetbridge start NAME` starts a stopped server",
     "restart reboot": "`jetbridge ssh NAME -- sudo reboot` restarts a server, which keeps its GPU",
     "connect shell exec attach": "`jetbridge ssh NAME` opens a shell in a server",
-    "cp scp rsync copy upload download": "`jetbridge ssh --help` says how to set up scp and rsync",
+    "cp scp sftp rsync copy upload download code ssh-config config-ssh": "After `jetbridge ssh --setup`, scp, rsync and editors reach NAME.jetbridge",
     "notebook lab jupyterlab": "`jetbridge jupyter NAME` opens JupyterLab",
     "log logs": "`jetbridge notices` says what happened to your servers, and `jetbridge console NAME` shows a screen",
     "gpu gpus flavors avail available": "`jetbridge capacity` shows the GPUs",
@@ -18,6 +26,16 @@ _ADVICE = {
     "extend renew": "`jetbridge deadline NAME --extend 2h` asks for more time",
     "wait watch": "`jetbridge queue` shows the requests that wait",
     "cancel": "`jetbridge queue --cancel NAME` leaves the queue",
+    "me who id account": "`jetbridge whoami` shows your user and project",
+    "signin sign-in log-in": "`jetbridge login` accepts your invitation",
+    "signout sign-out log-out logoff": "`jetbridge logout` removes your login from this computer",
+    "passwd password": "`jetbridge user passwd` changes your password",
+    "volume volumes": _elsewhere("the page Volumes", "volume --help"),
+    "snapshot snapshots clone": _elsewhere("a server's action Snapshot", "server image create NAME"),
+    "rebuild reinstall": _elsewhere("a server's action Rebuild", "server rebuild --help"),
+    "security-group security-groups firewall": _elsewhere("the page Network", "security group --help"),
+    "floating-ip floating-ips": "With python-openstackclient, use `openstack floating ip --help`",
+    "key keys keypair keypairs": "`jetbridge launch` registers your SSH key, and `jetbridge rekey` gives a server a new one",
 }
 FOR_COMMAND = {word: advice for words, advice in _ADVICE.items() for word in words.split()}
 """By words that are no commands. Their nearest spellings mislead: `restore` is near to `remove` and `restart`."""

@@ -7,11 +7,10 @@ its own output to be read would then never read again.
 from __future__ import annotations
 
 import asyncio
-import fcntl
-import os
 import socket
 from collections.abc import Callable
-from contextlib import ExitStack, suppress
+from contextlib import suppress
+from functools import partial
 
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, ConnectionClosedError, InvalidStatus, WebSocketException
@@ -19,10 +18,7 @@ from websockets.exceptions import ConnectionClosed, ConnectionClosedError, Inval
 from jetbridge.client.api import Client
 from jetbridge.client.errors import UNREACHABLE, ClientError
 from jetbridge.client.proxies import proxy_for
-
-CHUNK = 256 * 1024
-PIPE_BYTES = 1024 * 1024
-"""A larger pipe yields fewer and larger messages."""
+from jetbridge.client.stdio import CHUNK, Read, Write, standard_streams
 
 
 class Tunnel:
@@ -84,30 +80,27 @@ async def read_greeting(tunnel: Tunnel, seconds: float = 10.0) -> bytes:
 async def carry_socket(tunnel: Tunnel, local: socket.socket) -> None:
     remote = await tunnel.open()
     local.setblocking(False)
-    await _carry(remote, local.fileno(), local.fileno(), lambda: local.shutdown(socket.SHUT_WR))
+    loop = asyncio.get_running_loop()
+    read, write = partial(loop.sock_recv, local, CHUNK), partial(loop.sock_sendall, local)
+    await _carry(remote, read, write, lambda: local.shutdown(socket.SHUT_WR))
 
 
 async def carry_stdio(tunnel: Tunnel) -> None:
     """Carry standard input and output, until the guest closes the connection."""
     remote = await tunnel.open()
-    with ExitStack() as restore:
-        for descriptor in (0, 1):
-            restore.callback(os.set_blocking, descriptor, os.get_blocking(descriptor))
-            os.set_blocking(descriptor, False)
-            with suppress(OSError, AttributeError):  # not a pipe, or not Linux
-                fcntl.fcntl(descriptor, fcntl.F_SETPIPE_SZ, PIPE_BYTES)
-        await _carry(remote, 0, 1, None)
+    with standard_streams() as (read, write):
+        await _carry(remote, read, write, None)
 
 
-async def _carry(remote: ClientConnection, source: int, target: int, half_close: Callable[[], None] | None) -> None:
-    """Copy ``source`` to the guest, and the guest's output to ``target``. Both are non-blocking descriptors.
+async def _carry(remote: ClientConnection, read: Read, write: Write, half_close: Callable[[], None] | None) -> None:
+    """Copy what ``read`` returns to the guest, and pass the guest's output to ``write``.
 
     When the output ends, call ``half_close`` and let the upload finish. Without ``half_close``, return at once.
     """
-    upload = asyncio.create_task(_upload(remote, source))
+    upload = asyncio.create_task(_upload(remote, read))
     try:
         while data := await remote.recv(decode=False):
-            await _write(target, data)
+            await write(data)
         if half_close:
             half_close()
             await remote.recv()  # the API closes when the upload has ended too
@@ -122,44 +115,15 @@ async def _carry(remote: ClientConnection, source: int, target: int, half_close:
         await _close(remote)
 
 
-async def _upload(remote: ClientConnection, source: int) -> None:
+async def _upload(remote: ClientConnection, read: Read) -> None:
     with suppress(ConnectionClosed):
         try:
-            while data := await _read(source):
+            while data := await read():
                 await remote.send(data)
+                await asyncio.sleep(0)  # a source that always has data must not starve the other direction
             await remote.send(b"")
         except OSError:
             await remote.close()
-
-
-async def _read(descriptor: int) -> bytes:
-    loop = asyncio.get_running_loop()
-    await asyncio.sleep(0)  # a source that always has data must not starve the other direction
-    while True:
-        with suppress(BlockingIOError):
-            return os.read(descriptor, CHUNK)
-        await _ready(descriptor, loop.add_reader, loop.remove_reader)
-
-
-async def _write(descriptor: int, data: bytes) -> None:
-    loop, unsent = asyncio.get_running_loop(), memoryview(data)
-    while True:
-        with suppress(BlockingIOError):
-            unsent = unsent[os.write(descriptor, unsent) :]
-        if not unsent:
-            return
-        await _ready(descriptor, loop.add_writer, loop.remove_writer)
-
-
-async def _ready(
-    descriptor: int, watch: Callable[[int, Callable[[], None]], None], unwatch: Callable[[int], bool]
-) -> None:
-    event = asyncio.Event()
-    watch(descriptor, event.set)
-    try:
-        await event.wait()
-    finally:
-        unwatch(descriptor)
 
 
 async def _close(remote: ClientConnection) -> None:

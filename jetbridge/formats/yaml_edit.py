@@ -1,10 +1,12 @@
-"""Sets values in a YAML file's text. All other characters stay, including comments and the layout."""
+"""Sets and removes values in a YAML file's text. All other characters stay, including comments and the layout."""
 
 from __future__ import annotations
 
 import json
+import re
 import textwrap
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
 import yaml
@@ -23,6 +25,36 @@ def with_values(text: str, changes: Mapping[str, Any]) -> str:
         mark = getattr(error, "problem_mark", None)  # the error's own text quotes the line, which may hold a password
         raise ValueError("it is not valid YAML" + (f" near line {mark.line + 1}" if mark else "")) from None
     return text
+
+
+def without_key(text: str, path: Sequence[str]) -> str:
+    """Remove an existing key from a valid document. Raises ``ValueError`` if other values would change too."""
+    with suppress(yaml.YAMLError, KeyError):
+        edited = _without_key(text, path)
+        if yaml.safe_load(edited) == _removed(yaml.safe_load(text), path):
+            return edited
+    raise ValueError(f"{'.'.join(path)} is repeated, or shared with other entries through a YAML anchor")
+
+
+def _removed(before: Any, path: Sequence[str]) -> Any:
+    if len(path) > 1:
+        return {**before, path[0]: _removed(before[path[0]], path[1:])}
+    return {key: value for key, value in before.items() if key != path[0]}
+
+
+def _without_key(text: str, path: Sequence[str]) -> str:
+    node = yaml.compose(text)
+    for name in path:
+        parent = node
+        key, node = {pair[0].value: pair for pair in parent.value}[name]
+    before, after = text[: key.start_mark.index], text[_content_end(node) + 1 :]
+    if parent.flow_style:  # one comma goes too
+        if comma := re.match(r"\s*, *", after):
+            return before + after[comma.end() :]
+        return re.sub(r",\s*$", "", before) + after
+    if len(parent.value) == 1:  # without any key, the parent would become null
+        return f"{before}{{}}{after}"
+    return before.rstrip(" ") + after.partition("\n")[2]
 
 
 def _merged(before: Any, changes: Any) -> Any:

@@ -11,9 +11,11 @@ from tests.guest.members import Laptop, set_up
 pytestmark = [pytest.mark.timeout(5400), pytest.mark.in_order]
 
 BROWSER = """#!/usr/bin/env python3
-import sys, urllib.request
+import re, sys, urllib.request
 opener = urllib.request.build_opener(urllib.request.HTTPCookieProcessor)
-open("page", "wb").write(opener.open(sys.argv[1], timeout=300).read())
+assert "token" not in sys.argv[1]
+address = re.search('url=([^"]+)', opener.open(sys.argv[1]).read().decode())[1]
+open("page", "wb").write(opener.open(address, timeout=300).read())
 """
 
 
@@ -58,6 +60,12 @@ def test_an_invited_member_gets_to_jupyter_with_three_commands(ann):
 def test_ssh_needs_only_the_name(ann):
     assert ann.run("jetbridge ssh train -- 'echo results >results; whoami'") == "debian\n"
     assert ann.run("jetbridge list").splitlines()[1].split() == ["train", "ready", "-", "-", "ann"]
+
+
+def test_scp_needs_only_the_name_after_one_command(ann):
+    # ssh takes its file's folder from the password database.
+    ann.run("jetbridge ssh --setup; scp -F .ssh/config train.jetbridge:results copy")
+    assert (ann.home / "copy").read_text() == "results\n"
 
 
 def test_a_second_member_waits_and_gets_their_turn(ann, bo):

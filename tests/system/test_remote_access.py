@@ -221,3 +221,44 @@ def test_root_is_only_warned_of_a_short_password(tmp_path, monkeypatch, capsys):
         monkeypatch.setattr("sys.stdin", io.StringIO(password))
         assert run(["user", action, "ann", "--file", str(tmp_path / "users")]) == 0
         assert ("at least 8 characters" in capsys.readouterr().err) == warns
+
+
+def test_logout_undoes_login_and_names_the_way_back(machine, clouds, jetbridge, as_root):
+    jetbridge("login", as_root("add", "lou", "--project", "lab", "--invite"), "--password-stdin", typed="my secret\n")
+    assert "lou of project lab, as member, reader" in jetbridge("whoami")
+    assert json.loads(jetbridge("whoami", "--json")).items() >= {"url": machine.url, "file": str(clouds)}.items()
+    again = jetbridge("logout").splitlines()[-1].split()[1:]
+    assert clouds.read_text() == EXISTING_CLOUDS_YAML
+    assert list(clouds.parent.iterdir()) == [clouds]
+    assert "nothing was changed" in jetbridge("logout")
+    clouds.unlink()
+    jetbridge(*again, typed="my secret\n")
+    clouds.write_text(clouds.read_text().replace("    jetbridge_login: created\n", ""))  # as earlier releases wrote it
+    jetbridge("logout")
+    assert list(clouds.parent.iterdir()) == []
+
+
+def test_logout_keeps_other_logins_and_the_users_own_settings(clouds, jetbridge, as_root, monkeypatch):
+    for name in ("max", "mia"):
+        jetbridge("login", as_root("add", name, "--invite"))
+    assert "`jetbridge logout --cloud jetbridge-2`" in jetbridge("logout")
+    monkeypatch.setenv("OS_CLOUD", "jetbridge-2")
+    assert "mia of" in jetbridge("whoami")
+    entry = cloud_entries(clouds)["jetbridge-2"] | {"region_name": "RegionOne"}
+    clouds.write_text(yaml.safe_dump({"clouds": {"jetbridge-2": entry}}))
+    assert "only the password" in jetbridge("logout")
+    del entry["auth"]["password"]
+    assert cloud_entries(clouds) == {"jetbridge-2": entry}
+
+
+def test_logout_never_changes_the_installations_file_or_a_copy_of_it(machine, clouds, jetbridge, monkeypatch):
+    before = (machine.root / CLOUDS).read_text()
+    clouds.write_text(before)
+    assert "no mark of `jetbridge login`" in jetbridge("logout", code=1)
+    assert clouds.read_text() == before
+    clouds.unlink()
+    clouds.symlink_to(machine.root / CLOUDS)
+    assert "installation's own" in jetbridge("logout", code=1)
+    monkeypatch.setenv("OS_CLIENT_CONFIG_FILE", str(machine.root / CLOUDS))
+    assert "installation's own" in jetbridge("logout", code=1)
+    assert (machine.root / CLOUDS).read_text() == before

@@ -6,20 +6,31 @@ import os
 import re
 import sys
 from collections.abc import Iterable
-from typing import Annotated, Any
+from contextlib import ExitStack, closing
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from jetbridge.cli.member.tunnels import SSH_FAILED, ssh_command
+from jetbridge.cli.member.tunnels import SSH_FAILED, ssh_command, why_not_listening
 from jetbridge.cli.shared import completion, own_servers
 from jetbridge.cli.shared.failures import CliError
+from jetbridge.cli.shared.output import warn
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.model.recipes import JUPYTER, JUPYTER_PORT, JUPYTER_TOKEN, SCRIPT
+
+if TYPE_CHECKING:
+    from jetbridge.views.guests import GuestRecipe
+    from jetbridge.views.servers import ServerDetail
 
 USUAL_PORT = 8888
 _TOKEN = re.compile(rb"([0-9a-f]{48})\r?\n$")
 _PRINT_TOKEN = f"test -r {JUPYTER_TOKEN} && cat {JUPYTER_TOKEN} && echo && exec cat"
 """The command in the guest. It lasts until its input is closed."""
+_REDIRECT = """<!doctype html>
+<meta http-equiv="refresh" content="0;url={address}">
+<a href="{address}">Open JupyterLab</a>
+"""
 
 
 @with_service
@@ -53,7 +64,6 @@ def jupyter(
       jetbridge jupyter train -- -i ~/Downloads/ada.key
     """
     import subprocess
-    from contextlib import closing
 
     from jetbridge.cli.shared.watch import tell, until_reported
 
@@ -63,22 +73,23 @@ def jupyter(
         found = own_servers.find(client, name)
         if (recipe := _recipe(found)) and recipe["state"] in ("pending", "running"):
             until_reported(client, found["id"])
-    argv, environment, found = ssh_command(
-        server, service.url, service.state_dir, service.user, service.password, options
-    )
+    argv, environment, found = ssh_command(service, server, options)
     port = _free_port(port)
     forward = ["-L", f"127.0.0.1:{port}:127.0.0.1:{JUPYTER_PORT}", "-o", "ExitOnForwardFailure=yes"]
     # A shared connection would keep the forward after this command.
     forward += ["-T", "-o", "ControlPath=none", "-o", "ServerAliveInterval=30"]
     command = [*argv, *options, *forward, _PRINT_TOKEN]
-    with subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as ssh:
+    with (
+        subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as ssh,
+        ExitStack() as cleanup,
+    ):
         try:
             if token := _read_token(ssh.stdout or ()):
                 address = f"http://127.0.0.1:{port}/lab?token={token}"
                 print(address, flush=True)
                 tell("JupyterLab is at that address until you press Ctrl-C. Notebooks go on running after that.")
                 if browser:
-                    _open(address)
+                    _open(address, cleanup)
             code = ssh.wait()
         except KeyboardInterrupt:
             ssh.terminate()
@@ -90,8 +101,8 @@ def jupyter(
     raise CliError(_why_absent(found, name))
 
 
-def _recipe(server: Any) -> Any:
-    return next((each for each in server.get("recipes", ()) if each["name"] == JUPYTER), None)
+def _recipe(server: ServerDetail) -> GuestRecipe | None:
+    return next((each for each in server["recipes"] if each["name"] == JUPYTER), None)
 
 
 def _free_port(wanted: int | None) -> int:
@@ -102,7 +113,7 @@ def _free_port(wanted: int | None) -> int:
             with socket.create_server(("127.0.0.1", port)) as listener:
                 return int(listener.getsockname()[1])
         except OSError as error:
-            reason = os.strerror(error.errno or 0)
+            reason = why_not_listening(error)
     raise CliError(f"cannot listen on port {port}: {reason}. Give another --port")
 
 
@@ -111,15 +122,32 @@ def _read_token(lines: Iterable[bytes]) -> str | None:
     return next((found[1].decode() for line in lines if (found := _TOKEN.search(line))), None)
 
 
-def _open(address: str) -> None:
-    """Without a desktop, Python would start a text browser in this terminal."""
+def _open(address: str, cleanup: ExitStack) -> None:
+    """Give the browser a private file that redirects. Other users could read the token in its command line."""
+    import signal
+    import tempfile
     import webbrowser
 
-    if sys.platform in ("darwin", "win32") or os.environ.keys() & {"DISPLAY", "WAYLAND_DISPLAY", "BROWSER"}:
-        webbrowser.open(address)
+    if sys.platform not in ("darwin", "win32") and not os.environ.keys() & {"DISPLAY", "WAYLAND_DISPLAY", "BROWSER"}:
+        return  # Python would start a text browser in this terminal
+    if sys.platform != "win32":  # remove the file also when the terminal is closed
+        for number in (signal.SIGTERM, signal.SIGHUP):
+            if signal.getsignal(number) == signal.SIG_DFL:
+                cleanup.callback(signal.signal, number, signal.signal(number, signal.default_int_handler))
+    # A browser from a snap, as on Ubuntu, has its own /tmp, and may not read hidden folders.
+    folder = Path.home() if (Path.home() / "snap").is_dir() else None
+    try:
+        descriptor, name = tempfile.mkstemp(".html", "jetbridge-jupyter-", folder)
+        cleanup.callback(Path(name).unlink, missing_ok=True)
+        with open(descriptor, "w", encoding="ascii") as page:
+            page.write(_REDIRECT.format(address=address))
+    except OSError as error:
+        warn(f"cannot write a page for the browser: {error}. Open the address yourself")
+        return
+    webbrowser.open(Path(name).as_uri())
 
 
-def _why_absent(server: Any, name: str) -> str:
+def _why_absent(server: ServerDetail, name: str) -> str:
     recipe, run_now = _recipe(server), f"{own_servers.command_for('ssh', name)} -- sudo sh {SCRIPT} {JUPYTER}"
     if recipe is None:
         return f"server {name} has no JupyterLab. Add it with `{own_servers.command_for('launch', name)} --jupyter`"

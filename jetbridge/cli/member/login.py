@@ -23,7 +23,7 @@ from jetbridge.cli.shared.prompts import read_password, read_pasted
 from jetbridge.client.api import Client
 from jetbridge.client.clouds import DEFAULT_CLOUD, SYSTEM_CLOUDS
 from jetbridge.client.locations import clouds_to_query, selected_cloud
-from jetbridge.client.own_clouds import OwnClouds
+from jetbridge.client.own_clouds import CREATED, ORIGIN, UPDATED, OwnClouds
 from jetbridge.client.proxies import is_local
 from jetbridge.formats.invitation import Invitation, fingerprint_of
 from jetbridge.model.cloud_entry import cloud_entry
@@ -86,9 +86,14 @@ def login(
             name, project, password = _log_in(client, user, stored_entry, password_stdin)
     entry = _entry(base, name, project, password, ca_file)
     cloud_name = _free_name(entries, cloud or DEFAULT_CLOUD, entry)
-    if _mapping(entries.get(cloud_name)).get("verify") is False:
+    earlier = _mapping(entries.get(cloud_name))
+    if earlier:
+        entry[ORIGIN] = clouds.origin_of(earlier) or UPDATED
+    else:
+        entry[ORIGIN] = CREATED
+    if earlier.get("verify") is False:
         entry["verify"] = True
-    if invitation and not ca_file and _mapping(entries.get(cloud_name)).get("cacert"):
+    if invitation and not ca_file and earlier.get("cacert"):
         entry["cacert"] = None  # the service has changed to a public authority
     if SYSTEM_CLOUDS.exists() and not clouds.path.exists():
         warn(f"`openstack` reads only the first clouds.yaml that it finds, so {clouds.path} hides {SYSTEM_CLOUDS}")
@@ -101,10 +106,15 @@ def login(
     if _is_selected(cloud_name, clouds):
         typer.echo("Next, create a server with a GPU:")
     else:
-        typer.echo(
-            f"Next, select this service, and create a server with a GPU:\n  export OS_CLOUD={shlex.quote(cloud_name)}"
-        )
+        typer.echo(f"Next, select this service, and create a server with a GPU:\n  {_selection(cloud_name)}")
     typer.echo("  jetbridge launch NAME")
+
+
+def _selection(cloud_name: str) -> str:
+    if sys.platform == "win32":
+        quoted = cloud_name.replace("'", "''")
+        return f"$env:OS_CLOUD = '{quoted}'"
+    return f"export OS_CLOUD={shlex.quote(cloud_name)}"
 
 
 def _is_selected(cloud_name: str, clouds: OwnClouds) -> bool:
@@ -142,7 +152,7 @@ def _pinned_authority(base: str, fingerprint: str, clouds: OwnClouds) -> str:
             f"{base} does not have the certificate authority that the invitation or --fingerprint names. Your"
             " secret was not sent. Another machine may be answering at this address: tell your administrator"
         )
-    return str(clouds.write_beside(f"jetbridge-{fingerprint[:16]}.pem", pem))
+    return str(clouds.pin(pem))
 
 
 def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[str, str, str]:

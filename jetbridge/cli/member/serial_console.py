@@ -5,12 +5,12 @@ from __future__ import annotations
 import os
 import sys
 import threading
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
+from jetbridge.cli.member.raw_terminal import raw_terminal
 from jetbridge.cli.shared.failures import UNREACHABLE, CliError
-from jetbridge.cli.shared.own_servers import Server
+from jetbridge.cli.shared.own_servers import Others, Server, resolve
 from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
@@ -40,20 +40,15 @@ def console(service: Service, server: Server) -> None:
 
     from jetbridge.cli.shared.output import note
     from jetbridge.client.proxies import proxy_for
-    from jetbridge.client.session import segment
 
     client = service.connect()
-    uuid = client.get(f"/jetbridge/v1/servers/{segment(server)}/verdicts")["server"]
-    request = {"remote_console": {"protocol": "serial", "type": "serial"}}
-    address = client.post(f"/compute/v2.1/servers/{uuid}/remote-consoles", request, version="2.6")["remote_console"][
-        "url"
-    ]
+    address = client.servers.serial_console_url(resolve(client, server, Others.CHANGE).id)
     try:
         with open_socket(
             address, ssl=_tls(client, address), proxy=proxy_for(address), open_timeout=client.seconds
         ) as socket:
             note(f"connected to {server}. Press Enter for a prompt, and Ctrl-] to leave")
-            with _raw_terminal():
+            with raw_terminal():
                 _relay(socket)
     except InvalidStatus as error:
         raise CliError(bytes(error.response.body).decode(errors="replace") or str(error)) from None
@@ -89,19 +84,3 @@ def _relay(socket: ClientConnection) -> None:
             except TimeoutError:
                 if input_ended:
                     return
-
-
-@contextmanager
-def _raw_terminal() -> Iterator[None]:
-    import termios
-    import tty
-
-    if not sys.stdin.isatty():
-        yield
-        return
-    saved = termios.tcgetattr(sys.stdin)
-    tty.setraw(sys.stdin, termios.TCSANOW)
-    try:
-        yield
-    finally:
-        termios.tcsetattr(sys.stdin, termios.TCSADRAIN, saved)

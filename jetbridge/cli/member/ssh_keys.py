@@ -6,6 +6,7 @@ import hashlib
 import itertools
 import os
 import subprocess
+import sys
 import tempfile
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
@@ -24,6 +25,8 @@ if TYPE_CHECKING:
 KeyName = Annotated[str | None, typer.Option(metavar="NAME", help="One of your key pairs.")]
 KeyFile = Annotated[Path | None, typer.Option(metavar="FILE", help="A public key, such as ~/.ssh/id_ed25519.pub.")]
 
+FOLDER_MODE = 0o777 if sys.platform == "win32" else 0o700
+"""On Windows, a folder inherits the profile's access list. 0o700 would replace it, and OpenSSH checks that list."""
 _NEW_TYPES = ("ed25519", "ecdsa", "rsa")
 _DEFAULT_TYPES = (*_NEW_TYPES, "ed25519_sk", "ecdsa_sk")
 """ssh tries the file id_TYPE of each by itself."""
@@ -43,7 +46,7 @@ def read_public_key(file: Path) -> str:
 
 
 def default_identities() -> list[Path]:
-    return [path for kind in _DEFAULT_TYPES if (path := _folder() / f"id_{kind}").is_file()]
+    return [path for kind in _DEFAULT_TYPES if (path := folder() / f"id_{kind}").is_file()]
 
 
 def own_public_key(yes: bool) -> str:
@@ -57,11 +60,21 @@ def own_public_key(yes: bool) -> str:
 
 def identity_of(public_key: str) -> Path | None:
     """Return the file in ~/.ssh that has the private half of this key."""
-    for file in sorted(_folder().glob("*.pub")):
+    for file in sorted(folder().glob("*.pub")):
         with suppress(CliError):
             if file.with_suffix("").is_file() and _material(read_public_key(file)) == _material(public_key):
                 return file.with_suffix("")
     return None
+
+
+def identities_for(client: Client, uuid: str) -> list[Path]:
+    """Return the file of a server's key, if it is in ~/.ssh. ssh would then skip its default files, so they follow."""
+    try:
+        name = client.servers.details(uuid)["key_name"]
+        identity = name and identity_of(client.keypairs.show(name)["public_key"])
+    except CliError:  # the key pair may be a colleague's
+        return []
+    return list(dict.fromkeys([identity, *default_identities()])) if identity else []
 
 
 def key_pair_name(public_key: str, registered: Mapping[str, str]) -> str:
@@ -90,7 +103,7 @@ def key_pair(client: Client, public_key: str) -> Iterator[str]:
         raise
 
 
-def _folder() -> Path:
+def folder() -> Path:
     return Path.home() / ".ssh"
 
 
@@ -105,14 +118,14 @@ def _material(public_key: str) -> str:
 
 def _create(yes: bool) -> Path:
     """Create a key under a default name of which neither half exists. ssh-keygen would replace a lone .pub file."""
-    paths = {kind: _folder() / f"id_{kind}" for kind in _NEW_TYPES}
+    paths = {kind: folder() / f"id_{kind}" for kind in _NEW_TYPES}
     free = [kind for kind, path in paths.items() if not any(map(os.path.lexists, (path, _public_file(path))))]
     if not free or not agrees(f"You need an SSH key to log in. Create {paths[free[0]]}?", yes):
         raise CliError("a server needs an SSH key. Give your public key with --key-file FILE", USAGE)
     path = paths[free[0]]
     try:
-        _folder().mkdir(mode=0o700, exist_ok=True)
-        with tempfile.TemporaryDirectory(dir=_folder()) as scratch:
+        folder().mkdir(mode=FOLDER_MODE, exist_ok=True)
+        with tempfile.TemporaryDirectory(dir=folder()) as scratch:
             new = Path(scratch, path.name)
             _keygen("-q", "-t", free[0], "-N", "", "-f", str(new))
             os.link(new, path)  # unlike a rename, this fails if the file has appeared meanwhile

@@ -2,28 +2,29 @@
 
 from __future__ import annotations
 
+import errno
 import os
-import shlex
+import signal
+import subprocess
 import sys
-from collections.abc import Sequence
-from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, NamedTuple
+from collections.abc import Coroutine, Sequence
+from typing import TYPE_CHECKING, Annotated, NamedTuple, NoReturn
 
 import typer
 
+from jetbridge.cli.member import ssh_keys, ssh_setup
+from jetbridge.cli.member.ssh_config import SUFFIX
 from jetbridge.cli.shared import completion, own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.cli.shared.own_servers import Server
+from jetbridge.cli.shared.own_servers import Others, Server
 from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
     import socket
 
-    from jetbridge.client.api import Client
     from jetbridge.client.tunnel import Tunnel
+    from jetbridge.views.servers import ServerDetail
 
-SUFFIX = ".jetbridge"
-"""Marks a server's name as a host name for OpenSSH."""
 SSH_FAILED = 255
 
 
@@ -32,7 +33,7 @@ class SshCommand(NamedTuple):
 
     argv: list[str]
     environment: dict[str, str]
-    server: Any
+    server: ServerDetail
 
 
 @with_service
@@ -53,6 +54,11 @@ def ssh(
             "--config", help="Print lines for ~/.ssh/config, with which any program reaches SERVER.jetbridge."
         ),
     ] = False,
+    setup: Annotated[
+        bool, typer.Option("--setup", help="Include those lines in ~/.ssh/config, and keep the rest of that file.")
+    ] = False,
+    # Users' SSH configurations name this flag.
+    look_up: Annotated[bool, typer.Option("--look-up", hidden=True, help="Write one server's SSH settings.")] = False,
 ) -> None:
     """Open a shell in a server.
 
@@ -66,35 +72,31 @@ def ssh(
 
       jetbridge ssh train -- nvidia-smi
 
-      jetbridge ssh --config >> ~/.ssh/config   # for scp, rsync and editors
+      jetbridge ssh --setup   # once, for scp, rsync and editors
     """
-    if config:
-        # An editor that the desktop starts does not have this shell's variables.
-        file = os.environ.get("OS_CLIENT_CONFIG_FILE")
-        cloud_variables = {
-            "OS_CLOUD": os.environ.get("OS_CLOUD"),
-            "OS_CLIENT_CONFIG_FILE": file and Path(file).absolute(),
-        }
-        variables = [f"{name}={value}" for name, value in cloud_variables.items() if value]
-        command = _proxy_command(service.url, service.state_dir, service.user, ["env", *variables] if variables else [])
-        print(f"\nHost *{SUFFIX}\n    ProxyCommand {command} '%n' %p")
-        return
-    if not server or server.startswith("-"):
+    if setup and (server or config):
+        raise CliError("--setup applies to all servers: give it without a name and without --config", USAGE)
+    if setup:
+        ssh_setup.set_up(service)
+    elif config:
+        print(f"\n{ssh_setup.configuration(service)}", end="")
+    elif not server or server.startswith("-"):
         raise CliError("name the server first, as in `jetbridge ssh train`. Options of ssh follow it, after --", USAGE)
-    argv, environment, _ = ssh_command(
-        server, service.url, service.state_dir, service.user, service.password, arguments or ()
-    )
-    os.execvpe("ssh", [*argv, *(arguments or ())], environment)
+    elif look_up:
+        ssh_setup.look_up(service, server)
+    else:
+        argv, environment, _ = ssh_command(service, server, arguments or ())
+        _hand_over([*argv, *(arguments or ())], environment)
 
 
-def ssh_command(
-    server: str,
-    url: str | None,
-    state_dir: Path | None,
-    user: str | None,
-    password: str | None,
-    arguments: Sequence[str] = (),
-) -> SshCommand:
+def _hand_over(argv: list[str], environment: dict[str, str]) -> NoReturn:
+    if sys.platform == "win32":  # its exec returns to the shell at once, without the program's exit code
+        signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is meant for the program
+        raise typer.Exit(subprocess.call(argv, env=environment))
+    os.execvpe(argv[0], argv, environment)
+
+
+def ssh_command(service: Service, server: str, arguments: Sequence[str] = ()) -> SshCommand:
     """Return the command that logs in to [LOGIN@]SERVER. It sets nothing that the user's ``arguments`` set."""
     import shutil
     from contextlib import closing
@@ -107,64 +109,33 @@ def ssh_command(
     if not shutil.which("ssh"):
         raise CliError("ssh is not installed. Install OpenSSH's client")
     login, _, name = server.rpartition("@")
-    with closing(Service(url=url, state_dir=state_dir, user=user, password=password).connect()) as client:
+    with closing(service.connect()) as client:
         found = own_servers.find(client, name)
         _require_running(found, name)
-        identities = [] if is_given("-i") else _identities(client, found["id"])
+        identities = [] if is_given("-i") else ssh_keys.identities_for(client, found["id"])
         # The host key is stored under the server's id, because names and addresses are reused.
         destination = f"{found['id']}{SUFFIX}"
-        settings = _ssh_settings(destination, arguments)
-        if found.get("readiness", {}).get("state") == "starting" and "port 22" in settings:
+        settings = ssh_setup.settings_for(destination, arguments)
+        if found["readiness"]["state"] == "starting" and settings.get("port") == "22":
             until_ssh_answers(client, found["id"], SSH_SECONDS, only_while_booting=True)
-    argv = ["ssh", "-o", f"ProxyCommand={_proxy_command(url, state_dir, user, [])} %h %p"]
-    if found["vm_state"] == "rescued":  # each rescue system has a new host key, and the tunnel identifies the server
-        argv += ["-o", f"UserKnownHostsFile={os.devnull}", "-o", "StrictHostKeyChecking=no"]
-    elif "stricthostkeychecking ask" in settings:  # the user could not check a new key; a changed one is still refused
-        argv += ["-o", "StrictHostKeyChecking=accept-new"]
+    argv = ["ssh", "-o", f"ProxyCommand={ssh_setup.invocation(service).proxy_command()} %h %p"]
+    for option in ssh_setup.host_key_options(found, settings):
+        argv += ["-o", option]
     if login:
         argv += ["-l", login]
-    elif found.get("login_name") and not is_given("-l"):
+    elif found["login_name"] and not is_given("-l"):
         argv += ["-l", found["login_name"]]
     for identity in identities:
         argv += ["-i", str(identity)]
-    environment = {**os.environ, **({"JETBRIDGE_PASSWORD": password} if password else {})}
+    environment = {**os.environ, **({"JETBRIDGE_PASSWORD": service.password} if service.password else {})}
     return SshCommand([*argv, destination], environment, found)
 
 
-def _require_running(server: Any, key: str) -> None:
+def _require_running(server: ServerDetail, key: str) -> None:
     from jetbridge.cli.member.listing import state_and_next_step
 
     if server["vm_state"] in ("building", "stopped", "shelved_offloaded"):
         raise CliError(state_and_next_step(server, key), SSH_FAILED)
-
-
-def _identities(client: Client, uuid: str) -> list[Path]:
-    """Return the file of the server's key, if it is in ~/.ssh. With -i, ssh would skip its default files, so they follow."""
-    from jetbridge.cli.member import ssh_keys
-
-    try:
-        name = own_servers.details(client, uuid)["key_name"]
-        pair = name and client.keypairs.show(name)
-    except CliError:  # the key pair may be a colleague's
-        return []
-    identity = pair and ssh_keys.identity_of(pair["public_key"])
-    return list(dict.fromkeys([identity, *ssh_keys.default_identities()])) if identity else []
-
-
-def _ssh_settings(destination: str, arguments: Sequence[str]) -> list[str]:
-    """Return the lines of what the user's configuration and arguments set."""
-    import subprocess
-
-    command = ["ssh", "-G", destination, *arguments]
-    done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, errors="replace", check=False)
-    return done.stdout.splitlines()
-
-
-def _proxy_command(url: str | None, state_dir: Path | None, user: str | None, prefix: list[str]) -> str:
-    options = {"--url": url, "--state-dir": state_dir and state_dir.absolute(), "--user": user}
-    given = [word for name, value in options.items() if value for word in (name, str(value))]
-    words = [*prefix, sys.executable, "-P", "-m", "jetbridge.cli.main", "forward", *given, "--stdio"]
-    return shlex.join(words).replace("%", "%%")
 
 
 @with_service
@@ -190,19 +161,36 @@ def forward(
 
       jetbridge forward train 80 --local-port 8080
     """
-    import uvloop
-
     from jetbridge.client.tunnel import Tunnel, carry_stdio
 
     if stdio and local_port is not None:
         raise CliError("--stdio listens on no port: leave out --local-port", USAGE)
     client = service.connect()
     key = server.removesuffix(SUFFIX) if stdio else server
-    tunnel = Tunnel(client, own_servers.preferring_own(client, key), port)
+    tunnel = Tunnel(client, own_servers.resolve(client, key, Others.READ).id, port)
     if stdio:
-        uvloop.run(carry_stdio(tunnel))
+        _run(carry_stdio(tunnel))
     else:
-        uvloop.run(_listen(tunnel, port if local_port is None else local_port, f"port {port} of {server}"))
+        _run(_listen(tunnel, port if local_port is None else local_port, f"port {port} of {server}"))
+
+
+def _run(work: Coroutine[None, None, None]) -> None:
+    import asyncio
+
+    try:
+        import uvloop
+    except ModuleNotFoundError:  # the small client does without it
+        factory = None
+    else:
+        factory = uvloop.new_event_loop
+    with asyncio.Runner(loop_factory=factory) as runner:
+        runner.run(work)
+
+
+def why_not_listening(error: OSError) -> str:
+    if error.errno == errno.EADDRINUSE:  # Windows has no text for its sockets' error numbers
+        return "Address already in use"
+    return os.strerror(error.errno or 0)
 
 
 async def _listen(tunnel: Tunnel, port: int, target: str) -> None:
@@ -212,9 +200,7 @@ async def _listen(tunnel: Tunnel, port: int, target: str) -> None:
     try:
         listener = socket.create_server(("127.0.0.1", port))
     except OSError as error:
-        raise CliError(
-            f"cannot listen on port {port}: {os.strerror(error.errno or 0)}. Give another --local-port"
-        ) from None
+        raise CliError(f"cannot listen on port {port}: {why_not_listening(error)}. Give another --local-port") from None
     with listener:
         listener.setblocking(False)
         print(f"127.0.0.1:{listener.getsockname()[1]} leads to {target}. Ctrl-C ends it.", flush=True)

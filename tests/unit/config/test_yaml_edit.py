@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from jetbridge.formats.yaml_edit import with_values
+from jetbridge.formats.yaml_edit import with_values, without_key
 
 NEW = {"clouds": {"new": {"auth": {"password": 'no: #"ü', "username": "0123"}, "cacert": "/a b"}}}
 
@@ -42,3 +42,24 @@ def test_a_file_that_would_be_damaged_is_refused_without_quoting_it(text):
     with pytest.raises(ValueError, match=r"mapping|valid YAML|anchor") as refusal:
         with_values(text, NEW)
     assert "secret" not in str(refusal.value)
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ("c:\n  a:\n    x: 1\n  # about b\n  b: 2\n", "c:\n  # about b\n  b: 2\n"),
+        ("c:\r\n  b: 2\r\n  a: {x: 1}\r\nd: 3\r\n", "c:\r\n  b: 2\r\nd: 3\r\n"),
+        ("# mine\nc:\n  a:\n    x: 1", "# mine\nc:\n  {}"),
+        ("c: {a: {x: 1}, b: 2}", "c: {b: 2}"),
+        ("c: {b: 2, a: 1}", "c: {b: 2}"),
+    ],
+)
+def test_a_key_is_removed_and_can_be_set_again(before, after):
+    assert without_key(before, ["c", "a"]) == after
+    assert yaml.safe_load(with_values(after, {"c": {"a": {"y": 2}}}))["c"]["a"] == {"y": 2}
+
+
+@pytest.mark.parametrize("text", ["c:\n  a: &x {y: 1}\n  b: *x\n", "c:\n  a: 1\n  a: 2\n", "d: &x {a: 1}\nc: *x\n"])
+def test_a_shared_or_repeated_key_is_not_removed(text):
+    with pytest.raises(ValueError, match="anchor"):
+        without_key(text, ["c", "a"])

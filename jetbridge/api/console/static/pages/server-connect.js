@@ -114,7 +114,7 @@ function otherPrograms({ name, login, identity }) {
   const host = `${login ? `${login}@` : ""}${name}.jetbridge`;
   return folded(
     "Copy files, use an editor or reach a port",
-    step("Run this once for scp, rsync and editors:", "jetbridge ssh --config >> ~/.ssh/config"),
+    step("Run this once for scp, rsync and editors:", "jetbridge ssh --setup"),
     step("They then reach the guest under this name:", `sftp${identity} ${host}`),
     step("Reach the guest's port 8000 at localhost:8000:", `jetbridge ssh ${name} -- -NL 8000:localhost:8000`),
   );

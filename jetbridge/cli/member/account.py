@@ -1,0 +1,117 @@
+"""jetbridge whoami and jetbridge logout."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Annotated, Any
+
+import typer
+
+from jetbridge.cli.shared.failures import CliError
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.output import cell, print_json
+from jetbridge.cli.shared.prompts import agrees
+from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.client.locations import clouds_to_query, selected_cloud
+from jetbridge.client.own_clouds import CREATED, ORIGIN, OwnClouds
+
+_LOGIN_KEYS = {"auth_type", "auth", "compute_endpoint_override", "private", "cacert", ORIGIN}
+_LOGIN_AUTH_KEYS = {"auth_url", "user_domain_name", "username", "password", "project_name", "project_domain_name"}
+
+
+@with_service
+def whoami(service: Service, as_json: Json = False) -> None:
+    """Show your user, project and roles, as the service sees them.
+
+    [bold]Examples[/bold]
+
+      jetbridge whoami
+    """
+    client = service.connect()
+    session = client.console.session()
+    user, project, roles = session["user"], session["project"], session["roles"]
+    cloud = file = None
+    if not service.url and not client.missing_clouds_file:
+        cloud, file = selected_cloud(service.state_dir), str(clouds_to_query(service.state_dir))
+    if as_json:
+        ids = {"user_id": session["user_id"], "project_id": session["project_id"]}
+        print_json(
+            {"user": user, "project": project, "roles": roles, **ids, "url": client.base, "cloud": cloud, "file": file}
+        )
+        return
+    typer.echo(cell(f"{user} of project {project}, as {', '.join(roles)}"))
+    typer.echo(f"The web console is at {client.base}/ui/.")
+    if cloud:
+        typer.echo(f"The cloud {cloud} is in {file}.")
+
+
+def logout(
+    cloud: Annotated[
+        str | None,
+        typer.Option("--cloud", help="Name of the entry in clouds.yaml.", show_default="OS_CLOUD, or jetbridge"),
+    ] = None,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
+) -> None:
+    """Remove your login from this computer.
+
+    It removes only what `jetbridge login` wrote. Your servers keep running.
+    To log in again, you need your password or a new invitation.
+
+    [bold]Examples[/bold]
+
+      jetbridge logout
+    """
+    clouds, name = OwnClouds.find(), cloud or selected_cloud(None)
+    if clouds.belongs_to_installation():
+        raise CliError(f"{clouds.path} is the installation's own clouds.yaml, which `jetbridge logout` never changes")
+    entry = clouds.read().get(name)
+    auth = entry.get("auth") if isinstance(entry, Mapping) else None
+    if not entry or not isinstance(auth, Mapping) or "password" not in auth:
+        typer.echo(f"{clouds.path} has no password for the cloud {name}, so nothing was changed")
+        _name_other_logins(clouds)
+        return
+    origin = clouds.origin_of(entry)
+    if origin is None:
+        raise CliError(
+            f"the cloud {name} in {clouds.path} has no mark of `jetbridge login`. Edit the file to remove it"
+        )
+    user = cell(str(auth.get("username")))
+    if not agrees(f"Log out {user}? You then need your password, or a new invitation.", yes):
+        raise CliError("nothing was changed")
+
+    fingerprint = clouds.pinned_fingerprint(entry)
+    if origin == CREATED and entry.keys() <= _LOGIN_KEYS and auth.keys() <= _LOGIN_AUTH_KEYS:
+        clouds.remove(name)
+        if fingerprint:
+            _remove_if_unused(Path(entry["cacert"]))
+        typer.echo(f"logged out {user}; removed the cloud {name} from {clouds.path}")
+    else:
+        clouds.remove(name, "auth", "password")
+        typer.echo(f"logged out {user}; removed only the password from {clouds.path}, since {name} has your settings")
+    typer.echo(f"To log in again:\n  {_login_command(name, auth, fingerprint)}")
+    _name_other_logins(clouds)
+
+
+def _remove_if_unused(authority: Path) -> None:
+    """All logins to one service share this file, also those in other files of its folder."""
+    with suppress(OSError):
+        if not any(authority.name.encode() in file.read_bytes() for file in authority.parent.glob("*.y*ml")):
+            authority.unlink()
+
+
+def _login_command(name: str, auth: Mapping[str, Any], fingerprint: str | None) -> str:
+    address = str(auth.get("auth_url")).rpartition("/identity")[0]
+    words = ["jetbridge", "login", address, "--user", str(auth.get("username")), "--cloud", name]
+    if fingerprint:
+        words += ["--fingerprint", fingerprint]
+    return cell(shlex.join(words))
+
+
+def _name_other_logins(clouds: OwnClouds) -> None:
+    """Someone who leaves a shared computer must not think that no password is left on it."""
+    for name, entry in clouds.read().items():
+        if isinstance(entry, Mapping) and clouds.origin_of(entry) and "password" in (entry.get("auth") or {}):
+            typer.echo(f"Another login remains: `jetbridge logout --cloud {shlex.quote(str(name))}` removes it.")
