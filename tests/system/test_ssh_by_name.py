@@ -68,7 +68,7 @@ def key_pair(teams, home, name):
     """Register a key that ssh would not try by itself."""
     shell(f"ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/{name}; cp ~/.ssh/{name}.pub authorized")
     pair = {"name": name, "public_key": (home / f".ssh/{name}.pub").read_text()}
-    teams.send("POST", "/compute/v2.1/os-keypairs", {"keypair": pair}, "ana").raise_for_status()
+    teams.send("POST", "/os-keypairs", {"keypair": pair}, "ana").raise_for_status()
     return name
 
 

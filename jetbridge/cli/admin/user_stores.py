@@ -3,59 +3,24 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator
 from contextlib import closing, contextmanager
-from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING
 
-from jetbridge.cli.machine.configuration import database_url, settings_of
-from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.extras import has_service, require_service
 from jetbridge.cli.shared.service import Service
 from jetbridge.client.api import Client
-from jetbridge.client.clouds import DEFAULT_CLOUD, read_cloud
-from jetbridge.client.locations import state_dir_to_query
-from jetbridge.client.session import DEFAULT_URL, segment
-from jetbridge.config.settings import Settings
-from jetbridge.db.engine import Database
-from jetbridge.db.migrations.head import is_at_head
-from jetbridge.identity import editing, overrides
-from jetbridge.identity.directory import UserDirectory, find
-from jetbridge.identity.invitation import invitation_to
-from jetbridge.identity.users import PasswordEntry, read_password_file, stable_id
-from jetbridge.identity.views import invitation_view, user_view
-from jetbridge.install.machine import installed_state
-from jetbridge.install.plan import CLOUDS, CONFIG
-from jetbridge.service.operator_files import USERS, recorded, settings_in
+from jetbridge.client.resources.users import Users
 
-SYSTEM_CONFIG = Path("/") / CONFIG
-USERS_URL = "/jetbridge/v1/users"
+if TYPE_CHECKING:
+    from jetbridge.cli.machine.local_users import LocalUsers
 
 
-@dataclass(frozen=True)
-class RemoteUsers:
-    client: Client
-
-    def list(self) -> Any:
-        return self.client.get(USERS_URL)["users"]
-
-    def add(self, name: str, project: str, roles: Sequence[str], password: str) -> None:
-        self.client.post(USERS_URL, {"name": name, "project": project, "roles": roles, "password": password})
-
-    def add_invited(self, name: str, project: str, roles: Sequence[str], hours: int) -> Any:
-        return self.client.post(USERS_URL, {"name": name, "project": project, "roles": roles, "hours": hours})
-
-    def invite(self, name: str, hours: int) -> Any:
-        return self.client.post(f"{_url(name)}/invitation", {"hours": hours})
-
-    def set_access(self, name: str, project: str | None, roles: Sequence[str] | None) -> Any:
-        return self.client.send("PATCH", _url(name), {}, {"project": project, "roles": roles})["user"]
-
-    def set_password(self, name: str, password: str) -> None:
-        self.client.send("PATCH", _url(name), {}, {"password": password})
-
-    def remove(self, name: str) -> None:
-        self.client.send("DELETE", _url(name), {})
+class RemoteUsers(Users):
+    def __init__(self, client: Client) -> None:
+        super().__init__(client)
+        self.caller = client.user
 
 
 def connect_as_user(state_dir: Path | None) -> Client:
@@ -63,145 +28,26 @@ def connect_as_user(state_dir: Path | None) -> Client:
     return Service(url=url, state_dir=state_dir, user=user, password=password).connect()
 
 
-def _url(name: str) -> str:
-    """Return the user's URL. A name that cannot be a path segment is replaced by the user's id."""
-    return f"{USERS_URL}/{stable_id('user', name) if '/' in name or not name.strip('.') else segment(name)}"
-
-
-class LocalUsers:
-    """Edits this machine's users directly, so it needs no running service and no password.
-
-    A user is a line of the password file, a database row that the API wrote, or a line that such a row overrides.
-    Without a ``database``, it works on the password file alone.
-    """
-
-    def __init__(
-        self, path: Path, settings: Settings = Settings(), database: Database | None = None, url: str = DEFAULT_URL
-    ) -> None:
-        self.path = path
-        self._settings = settings
-        self._url = settings.api_public_endpoint or url
-        self._database_users = UserDirectory(self._file_entries, database) if database else None
-
-    def list(self) -> Any:
-        accounts = (
-            self._database_users.accounts()
-            if self._database_users
-            else overrides.accounts(read_password_file(self.path), {})
-        )
-        return [user_view(accounts[name]) for name in sorted(accounts)]
-
-    def add(self, name: str, project: str, roles: Sequence[str], password: str) -> None:
-        if self._database_users and (name in self._file_entries() or name in self._database_users.accounts()):
-            # This raises, unless the user was removed through the API.
-            self._database_users.add(name, project, roles, password)
-            return
-        editing.add_user(self.path, name, password, project, roles)
-        if self._database_users:
-            self._database_users.forget(name)
-
-    def add_invited(self, name: str, project: str, roles: Sequence[str], hours: int) -> Any:
-        account = self._directory().add(name, project, roles, None)
-        return self.invite(account.entry.principal.user_id, hours)
-
-    def invite(self, name: str, hours: int) -> Any:
-        account, secret = self._directory().invite(name, hours)
-        invitation = invitation_to(self._url, secret, self._settings.api_ssl_ca_file)
-        return {"user": user_view(account), "invitation": invitation_view(account, invitation)}
-
-    def set_access(self, name: str, project: str | None, roles: Sequence[str] | None) -> Any:
-        return user_view(self._directory().update(name, project, roles))
-
-    def set_password(self, name: str, password: str) -> None:
-        if self._database_users and name in self._file_entries():
-            find(self._database_users.accounts(), name)  # a new hash in the file would bring a removed user back
-        if self._database_users and name not in self._file_entries() and name in self._database_users.accounts():
-            self._database_users.update(name, password=password)
-        else:
-            editing.set_password(self.path, name, password)
-            if self._database_users:
-                self._database_users.notice_edits()
-
-    def remove(self, name: str) -> None:
-        in_file, accounts = self._file_entries(), self._database_users.accounts() if self._database_users else {}
-        # The password file must keep one line, even if the database has other users.
-        if self._database_users and name in accounts and (name not in in_file or len(in_file) == 1 < len(accounts)):
-            self._database_users.remove(name)
-            return
-        editing.remove_user(self.path, name)
-        if self._database_users:
-            self._database_users.forget(name)
-
-    def _file_entries(self) -> Mapping[str, PasswordEntry]:
-        return read_password_file(self.path) if self.path.exists() and self.path.stat().st_size else {}
-
-    def _directory(self) -> UserDirectory:
-        if self._database_users is None:
-            raise CliError(
-                "this needs the service's database. Give its --state-dir instead of --file. After an upgrade, start"
-                " the service first",
-                USAGE,
-            )
-        return self._database_users
-
-
 @contextmanager
 def open_users(
     file: Path | None, config_files: list[Path] | None, state_dir: Path | None
 ) -> Iterator[LocalUsers | RemoteUsers]:
     """Prefer this machine's installation if the caller can read it. Otherwise use the service in clouds.yaml."""
-    if file:
-        yield LocalUsers(file)
-        return
-    state = state_dir_to_query(state_dir)
-    files = {} if config_files else recorded(state)
-    if path := _password_file(files):
-        settings = settings_in(files)
-    else:
-        if not (config_files or state_dir) and os.access(SYSTEM_CONFIG, os.R_OK):
-            config_files = [SYSTEM_CONFIG]
-        if not config_files and (client := connect_as_user(state_dir)).user and client.password:
-            with closing(client):
+    if not (file or config_files or _has_installation(state_dir)):
+        with closing(connect_as_user(state_dir)) as client:
+            if (client.user and client.password) or not has_service():
                 yield RemoteUsers(client)
-            return
-        settings = settings_of(config_files)
-        path = _configured_password_file(settings)
-    root = _installation_root(config_files)
-    if root and not state_dir and (installed := installed_state(root)):
-        state = root / installed.relative_to("/")
-    elif not (state_dir or settings.database_connection or _password_file(recorded(state)) == path.absolute()):
-        yield LocalUsers(path)  # the default state folder belongs to another service
-        return
-    if not (settings.database_connection or (state / "jetbridge.sqlite3").exists()):
-        yield LocalUsers(path)
-        return
-    with closing(Database(database_url(settings, state))) as database:
-        url = _local_url(state / "clouds.yaml") or (root and _local_url(root / CLOUDS)) or DEFAULT_URL
-        yield LocalUsers(path, settings, database if is_at_head(database) else None, url)
+                return
+    require_service("`jetbridge user` with --file or --config-file")
+    from jetbridge.cli.machine.local_users import open_local
+
+    with open_local(file, config_files, state_dir) as users:
+        yield users
 
 
-def _password_file(files: Mapping[Path, str]) -> Path | None:
-    return next((path for path, purpose in files.items() if purpose == USERS), None)
+def _has_installation(state_dir: Path | None) -> bool:
+    if not has_service():
+        return False
+    from jetbridge.cli.machine.local_users import can_read_installation
 
-
-def _configured_password_file(settings: Settings) -> Path:
-    if settings.auth_strategy == "keystone":
-        raise CliError("this service's users are in Keystone: use `openstack user`", USAGE)
-    if settings.auth_strategy != "http_basic" or settings.http_basic_auth_user_file is None:
-        raise CliError(
-            "no password file is in use: give --file, or a --config-file that sets [api]auth_strategy = http_basic"
-            " and http_basic_auth_user_file. For a service on another machine, run `jetbridge login` first",
-            USAGE,
-        )
-    return settings.http_basic_auth_user_file
-
-
-def _installation_root(config_files: Sequence[Path] | None) -> Path | None:
-    """Return the folder below which ``jetbridge init`` wrote one of the files."""
-    written = (each.absolute() for each in config_files or () if each.absolute().match(str(CONFIG)))
-    return next((each.parents[len(CONFIG.parts) - 1] for each in written), None)
-
-
-def _local_url(clouds: Path) -> str:
-    cloud = read_cloud(clouds, DEFAULT_CLOUD) if os.access(clouds, os.R_OK) else None
-    return str((cloud or {}).get("compute_endpoint_override", "")).rpartition("/compute/")[0]
+    return can_read_installation(state_dir)

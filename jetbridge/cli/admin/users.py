@@ -14,6 +14,7 @@ from jetbridge.cli.shared.options import ConfigFile, Json, StateDir
 from jetbridge.cli.shared.output import note, print_json, print_table, warn
 from jetbridge.cli.shared.prompts import read_password
 from jetbridge.client.locations import clouds_to_query, selected_cloud
+from jetbridge.errors import Invalid
 from jetbridge.limits import INVITATION_HOURS
 from jetbridge.model.user import DEFAULT_INVITATION_HOURS, MIN_PASSWORD_CHARACTERS
 
@@ -101,7 +102,9 @@ def invite(
 
 
 def _print_invitation(invited: InvitedUser, as_json: bool) -> None:
+    from jetbridge.client.bootstrap import install_command
     from jetbridge.client.proxies import is_local
+    from jetbridge.formats.invitation import Invitation
 
     url, expiry = invited["invitation"]["url"], invited["invitation"]["expires_at"]
     if is_local(urlsplit(url).hostname or ""):
@@ -109,6 +112,11 @@ def _print_invitation(invited: InvitedUser, as_json: bool) -> None:
     if as_json:
         print_json(invited)
         return
+    with suppress(Invalid):  # a public_endpoint with a path gives an invitation only for browsers
+        invitation = Invitation.parse(url)
+        if command := install_command(invitation.base_url, invitation.fingerprint):
+            note("this line installs the client without a browser. On Windows, write `py` for `python3`")
+            typer.echo(command, err=True)
     note(f"send this URL privately. It works once, until {expiry}, in a browser or with `jetbridge login 'URL'`")
     typer.echo(url)
 
@@ -155,7 +163,7 @@ def passwd(
 
       jetbridge user passwd alice
     """
-    from jetbridge.cli.admin.user_stores import LocalUsers, open_users
+    from jetbridge.cli.admin.user_stores import RemoteUsers, open_users
     from jetbridge.client.clouds import DEFAULT_CLOUD, read_cloud
 
     if name is None:
@@ -164,13 +172,13 @@ def passwd(
         _change_own_password(state_dir)
         return
     with open_users(file, config_file, state_dir) as users:
-        if not isinstance(users, LocalUsers) and users.client.user == name:
+        if isinstance(users, RemoteUsers) and users.caller == name:
             _change_own_password(state_dir)
             return
         users.set_password(name, password := read_password(f"Password for {name}", new=True))
     _warn_if_short(password)
     typer.echo(f"changed the password of {name}")
-    if isinstance(users, LocalUsers):
+    if not isinstance(users, RemoteUsers):
         clouds = users.path.with_name("clouds.yaml")  # written by `jetbridge init`
         with suppress(CliError):
             auth = (read_cloud(clouds, DEFAULT_CLOUD) or {}).get("auth")

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from jetbridge.client.resources import V1, Resource
 from jetbridge.client.session import segment
-from jetbridge.model.user import stable_id
 
 if TYPE_CHECKING:
     from jetbridge.views.users import InvitedUser, UserList, UserResult, UserView
@@ -45,6 +44,8 @@ class Users(Resource):
 
 def _path(name: str) -> str:
     """A name that cannot be a path segment is replaced by the user's id."""
+    from jetbridge.model.user import stable_id
+
     if "/" in name or not name.strip("."):
         return f"{_USERS}/{stable_id('user', name)}"
     return f"{_USERS}/{segment(name)}"

@@ -78,11 +78,11 @@ def test_the_include_applies_to_all_hosts(before, after):
     assert ssh_config.with_include(before) == after
 
 
-@pytest.mark.parametrize("cloud", ['a"b', "o'brien", "a\\", "a #b"])
-def test_an_odd_cloud_name_breaks_no_other_host(config, monkeypatch, cloud):
+@pytest.mark.parametrize(("cloud", "code"), [('a"b', 0), ("o'brien", 0), ("a\\", 2), ("a #b", 0)])
+def test_an_odd_cloud_name_breaks_no_other_host(config, monkeypatch, cloud, code):
     monkeypatch.setenv("OS_CLOUD", cloud)
     config.write_bytes(OWN)
-    run(["ssh", "--setup"])
+    assert run(["ssh", "--setup"]) == code
     assert "port 2222" in settings(config, "work")
 
 
