@@ -255,6 +255,16 @@ setup-terraform: setup-test
 setup-clients: setup-test
 	@scripts/setup clients
 
+.PHONY: test-small-client setup-windows
+
+# The members' client alone in a new environment: on Linux, and on a Python for Windows under Wine. Needs micromamba.
+test-small-client: setup-windows
+	$(BIN)/python -m scripts.client_wheels
+	$(PYTEST) --long tests/small_client
+
+setup-windows: setup-test
+	@scripts/setup windows
+
 .PHONY: test-openstack setup-openstack test-tempest lock-openstack
 
 # The released Keystone, Glance, Neutron, Placement, Cyborg and Horizon, and real guests on Open vSwitch. Needs root.

@@ -16,6 +16,7 @@ from jetbridge.client.extras import EXTRA
 
 WHEELS = Path(__file__).parents[1] / ".lab/client-wheels"
 """This machine's wheels, from which the tests install without a network."""
+WINDOWS_WHEELS = WHEELS.with_name("client-wheels-windows")
 
 PLATFORMS = ("x86_64-apple-darwin", "aarch64-apple-darwin", "x86_64-pc-windows-msvc", "x86_64-manylinux_2_28")
 PYTHONS = ("3.11", "3.14")
@@ -27,6 +28,14 @@ def resolve(requirement: str, platform: str, python: str) -> list[str]:
     target = [f"--python-platform={platform}", f"--python-version={python}"]
     command = [sys.executable, "-m", "uv", "pip", "compile", *options, *target, "-"]
     return subprocess.check_output(command, input=requirement, text=True).splitlines()
+
+
+def download_for_windows(wheel: Path) -> None:
+    packages = resolve(str(wheel), "x86_64-pc-windows-msvc", "3.11")
+    libraries = [each for each in packages if "==" in each]
+    shutil.rmtree(WINDOWS_WHEELS, ignore_errors=True)
+    options = ["--quiet", "--no-deps", "--platform=win_amd64", "--python-version=3.11", f"--dest={WINDOWS_WHEELS}"]
+    subprocess.run([sys.executable, "-m", "pip", "download", *options, *libraries], check=True)
 
 
 def main() -> None:
@@ -42,6 +51,7 @@ def main() -> None:
         options = ["--quiet", "--only-binary=:all:", f"--dest={WHEELS}"]
         subprocess.run([sys.executable, "-m", "pip", "download", *options, f"{wheel}[{EXTRA}]"], check=True)
         (WHEELS / wheel.name).unlink()  # the tests get it from the service
+        download_for_windows(wheel)
 
 
 if __name__ == "__main__":

@@ -50,7 +50,7 @@ RELEASE: Sequence[Phase] = (
     # The test suites here keep both cores busy.
     (
         (
-            "setup-servers setup-lab setup-console setup-terraform setup-clients setup-peer setup-openstack",
+            "setup-servers setup-lab setup-console setup-terraform setup-clients setup-peer setup-openstack setup-windows",
             *("check-locks", "test-fresh DEBIAN=12", "test-fresh DEBIAN=13", "test-slow", "test-kill"),
             *("test-joined", "test-services", "mutants SEED=1"),
         ),
@@ -60,7 +60,7 @@ RELEASE: Sequence[Phase] = (
         ("test-guest", "test-load", "test-clients", "test-console", "test-cyborg"),
         (
             *("test-long SEED=1 OPERATIONS=1000", "test-openstack", "test-tempest", "test-package"),
-            *("test-failover", "test-peer", "test-placement", "test-training", "test-driver"),
+            *("test-failover", "test-peer", "test-placement", "test-training", "test-driver", "test-small-client"),
         ),
     ),
     (("test-stock DEBIAN=12",), ("lab", "test-stock DEBIAN=13")),
