@@ -19,4 +19,4 @@ class SentenceView(TypedDict):
     advice: str | None
     remedy: str | None
     command: str | None
-    fields: dict[str, str | int]
+    fields: dict[str, str | int | bool]

@@ -7,7 +7,6 @@ import shlex
 import sys
 from enum import Enum, auto
 from typing import TYPE_CHECKING, Annotated, Any, NamedTuple
-from urllib.parse import quote
 
 import typer
 
@@ -15,7 +14,6 @@ from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, CliError
 from jetbridge.cli.shared.output import cell, note
 from jetbridge.cli.shared.sentences import local_time
-from jetbridge.reasons import some
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
@@ -30,25 +28,7 @@ Server = Annotated[
     str, typer.Argument(help="Id or name of the server.", metavar="SERVER", autocompletion=completion.servers)
 ]
 
-SERVERS = "/compute/v2.1/servers"
-VERSION = "2.47"
-"""From this microversion on, a server shows its own copy of its flavor."""
 _ID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-
-
-def show(client: Client, key: str) -> Any:
-    return client.get(f"/jetbridge/v1/servers/{quote(key, safe='')}")["server"]
-
-
-def details(client: Client, uuid: str) -> Any:
-    """Return the Compute API's view of a server."""
-    return client.send("GET", f"{SERVERS}/{uuid}", {}, None, {"OpenStack-API-Version": f"compute {VERSION}"})["server"]
-
-
-def ids_named(client: Client, name: str) -> list[str]:
-    """Return the ids of the project's servers that have this name, oldest first."""
-    found = client.get(SERVERS, name=f"^{re.escape(name)}$")["servers"]  # this filter ignores case
-    return [each["id"] for each in reversed(found) if each["name"] == name]
 
 
 class Others(Enum):
@@ -161,17 +141,6 @@ def _owner(server: ServerView) -> str:
     return cell(f"{server['user']}, in project {server['project']}")
 
 
-def preferring_own(client: Client, key: str) -> str:
-    """Return the id of the project's server of this name, or else ``key``, which may name any server that an admin sees."""
-    try:
-        ids = [] if _ID.fullmatch(key) else ids_named(client, key)
-    except CliError as error:
-        if error.code != FAILURE:
-            raise
-        return key  # an application credential's access rules may forbid the list
-    return ids[0] if len(ids) == 1 else key
-
-
 def listed(client: Client) -> list[ServerView]:
     """Return the views of the project's servers."""
     any_own = {each["id"] for each in client.servers.search(limit="1")}
@@ -182,6 +151,8 @@ def listed(client: Client) -> list[ServerView]:
 
 def holders_advice(client: Client, sentence: SentenceView | None) -> str:
     """Name the project's running servers that have the busy GPU. Their owner might otherwise wait for them for ever."""
+    from jetbridge.reasons import some
+
     gpu = sentence["fields"].get("gpu") if sentence and sentence["code"] == "busy.gpu" else None
     running = [each for each in listed(client) if each["vm_state"] == "active"] if gpu else []
     holders = [f"{each['name']} ({each['user']})" for each in running if gpu in _gpu_names(each)]
