@@ -49,6 +49,10 @@ class _Setup:
     needs_restart: bool
     binding: Plan | None
 
+    @property
+    def has_work(self) -> bool:
+        return bool(self.new_files or self.changed_files or self.needs_account or self.needs_rule or self.binding)
+
 
 def _pem_option(flag: str, text: str) -> Any:
     return typer.Option(
@@ -130,31 +134,45 @@ def init(
     if cert is None and (key or ca):
         raise CliError("--key and --ca need --cert FILE", USAGE)
     root = root.resolve()
-    request = None if listen is None else Request(listen, name or (), port, cert, key, ca)
-    if port and request is None:
+    request = None
+    if listen is not None:
+        request = Request(listen, name or (), port, cert, key, ca)
+    elif port:
         _refuse_new_port(root, port)
+    port = port or DEFAULT_PORT
+
     try:
         runs_guests = _runs_guests(root, controller_only)
-        if bind and not runs_guests:
+        binding = None
+        if runs_guests:
+            binding = bind_command.offer(root, bind, may_ask=not (yes or dry_run))
+        elif bind:
             raise CliError("--bind is for a machine that runs guests, and this one is only a controller", USAGE)
-        binding = bind_command.offer(root, bind, may_ask=not (yes or dry_run)) if runs_guests else None
-        setup = _show_plan(root, state_dir, port or DEFAULT_PORT, request, runs_guests, subnet, binding)
-        if root == SYSTEM and setup.runs_guests:
-            check_programs(dry_run, "For a machine that only controls other hosts, add --controller-only")
-        if not (setup.new_files or setup.changed_files or setup.needs_account or setup.needs_rule or binding):
+        setup = _show_plan(root, state_dir, port, request, runs_guests, subnet, binding)
+        _check_plan(setup, dry_run)
+        if not setup.has_work:
             typer.echo("Nothing to do.")
             return
-        if root == SYSTEM:
-            check_machine(dry_run, setup.runs_guests)
-        if setup.remote:
-            _warn_of_consequences(setup.remote, setup.state)
         if dry_run:
             return
         confirm(yes, "nothing was written")
         _apply(setup)
     except OSError as error:
         raise CliError(f"set-up failed: {error}. Correct this, or use sudo, and repeat the command") from None
-    _print_next_steps(setup, port or DEFAULT_PORT)
+    _print_next_steps(setup, port)
+
+
+def _check_plan(setup: _Setup, dry_run: bool) -> None:
+    """Refuse or warn before anything is written. Missing programs matter even if the machine is set up already."""
+    is_for_this_machine = setup.root == SYSTEM
+    if is_for_this_machine and setup.runs_guests:
+        check_programs(dry_run, "For a machine that only controls other hosts, add --controller-only")
+    if not setup.has_work:
+        return
+    if is_for_this_machine:
+        check_machine(dry_run, setup.runs_guests)
+    if setup.remote:
+        _warn_of_consequences(setup.remote, setup.state)
 
 
 def _refuse_new_port(root: Path, port: int) -> None:

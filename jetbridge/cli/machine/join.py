@@ -6,6 +6,7 @@ import os
 import shlex
 import time
 from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -19,10 +20,22 @@ from jetbridge.cli.shared.prompts import confirm, read_pasted
 
 if TYPE_CHECKING:
     from jetbridge.hostlink.credentials import Credential, JoinToken
-    from jetbridge.install.gpus import Gpu
+    from jetbridge.install.apparmor_rules import CpuMapRule
+    from jetbridge.install.plan import PlannedFile
 
 LINK_SECONDS = 180.0
 CLOCK_SECONDS = 300
+
+
+@dataclass(frozen=True)
+class _Setup:
+    """What ``join`` has shown, and will do."""
+
+    root: Path
+    state: Path
+    credential: Credential
+    new_files: Sequence[PlannedFile]
+    rule: CpuMapRule
 
 
 def join(
@@ -55,75 +68,39 @@ def join(
 
       sudo jetbridge join TOKEN --state-dir /srv/jetbridge
     """
-    from jetbridge.hostlink.credentials import JoinToken, new_credential
+    from jetbridge.hostlink.credentials import JoinToken
     from jetbridge.install import machine, plan
-    from jetbridge.install.apparmor_rules import CpuMapRule
-    from jetbridge.service.statedir import make_state_dir
-    from jetbridge.virt.routed.store import FOLDER, Store
 
     if bind and credential_only:
         raise CliError("use either --bind or --credential-only", USAGE)
     join_token = read_pasted("Token", JoinToken.decode) if token == "-" else JoinToken.decode(token)
     root = root.resolve()
     state_in_units = state_dir.resolve() if state_dir else machine.state_of_host(root)
-    state, installs_service = root / state_in_units.relative_to(SYSTEM), root == SYSTEM and not credential_only
+    state = root / state_in_units.relative_to(SYSTEM)
     try:
-        files: list[plan.PlannedFile] = []
-        gpus: Sequence[Gpu] = ()
-        binding = None
-        if not credential_only:
-            _check_identity(join_token.host, root, state)
-            if state_dir:
-                machine.check_state(state_in_units, root, plan.HOST_UNIT)
-            binding = bind_command.offer(root, bind, may_ask=not (yes or dry_run))
-            gpus = scan_gpus(root, binding)
-            files, _ = show_files(
-                plan.plan_host_files(root, gpus, kvm=machine.has_kvm(), state=state_in_units), (), root
-            )
-        rule = CpuMapRule(root)
-        if needs_rule := not credential_only and rule.is_missing:
-            typer.echo(rule.plan)
-        credential = new_credential(join_token)
-        typer.echo(f"join   as host {join_token.host}, and store its credential in {state}")
-        if join_token.subnet and not credential_only:
-            _warn_of_overlap(str(join_token.subnet))
-        if installs_service:
-            typer.echo(f"start  {plan.HOST_UNIT}, as the system user {plan.ACCOUNT}. Guests keep running")
-            check_programs(dry_run)
-            check_machine(dry_run)
+        if credential_only:
+            _store_only_credential(join_token, state, dry_run)
+            return
+        _check_identity(join_token.host, root, state)
+        if state_dir:
+            machine.check_state(state_in_units, root, plan.HOST_UNIT)
+        binding = bind_command.offer(root, bind, may_ask=not (yes or dry_run))
+        gpus = scan_gpus(root, binding)
+        files = plan.plan_host_files(root, gpus, kvm=machine.has_kvm(), state=state_in_units)
+        setup = _show_plan(join_token, root, state, files, dry_run)
         if dry_run:
             return
-        if not credential_only:
-            confirm(yes, "nothing was written")
-        account = (machine.find_account() or machine.create_account(state)) if installs_service else None
-        if not credential_only and machine.is_unused(state):
-            machine.create_state(state, None, account)
-        if account and state.stat().st_uid != account.pw_uid:
-            raise CliError(
-                f"the agent runs as {plan.ACCOUNT}, but another user owns {state}. Run"
-                f" `chown -R {plan.ACCOUNT}: {shlex.quote(str(state))}` and repeat the command. The token is still valid"
-            )
-        if not state.is_dir():  # in an existing folder, this would create files that root owns
-            make_state_dir(state)
-        _redeem_token(join_token, credential, state)
-        if not credential_only:
-            _record_host_name(state, join_token.host)
-            # Whoever has the old credential, such as a thief or a clone, also has the old WireGuard key.
-            Store(root / FOLDER.relative_to(SYSTEM)).forget_key()
-        for file in files:
-            machine.write_file(file, account)
-        if needs_rule:
-            rule.add()
+        confirm(yes, "nothing was written")
+        _apply(join_token, setup)
     except OSError as error:
         raise CliError(f"joining failed: {error}. Correct this, or use sudo, and repeat the command") from None
-    if not credential_only:
-        _warn_of_old_credentials(root, state)
+
+    _warn_of_old_credentials(root, state)
     try:
-        if installs_service and machine.has_systemd():
+        if root == SYSTEM and machine.has_systemd():
             _start(state, join_token.host)
         else:
-            command = f"jetbridge compute --state-dir {state}"
-            typer.echo(f"\nJoined. Start or restart the agent with `{command}` and its configuration.")
+            _print_start_command(state)
     finally:  # the token is spent, so a slow agent must not cost the binding
         if binding:
             bind_command.apply(binding)
@@ -131,6 +108,71 @@ def join(
             bind_command.print_way_back()
     if any(gpu.objection is None for gpu in gpus):
         typer.echo("If a GPU model is new to the controller, `jetbridge flavor generate` there creates its flavor.")
+
+
+def _store_only_credential(token: JoinToken, state: Path, dry_run: bool) -> None:
+    credential = _plan_credential(token, state)
+    if not dry_run:
+        _redeem_token(token, credential, state)
+        _print_start_command(state)
+
+
+def _show_plan(token: JoinToken, root: Path, state: Path, files: Sequence[PlannedFile], dry_run: bool) -> _Setup:
+    from jetbridge.install.apparmor_rules import CpuMapRule
+    from jetbridge.install.plan import ACCOUNT, HOST_UNIT
+
+    new_files, _ = show_files(files, (), root)
+    rule = CpuMapRule(root)
+    if rule.is_missing:
+        typer.echo(rule.plan)
+    credential = _plan_credential(token, state)
+    if token.subnet:
+        _warn_of_overlap(str(token.subnet))
+    if root == SYSTEM:
+        typer.echo(f"start  {HOST_UNIT}, as the system user {ACCOUNT}. Guests keep running")
+        check_programs(dry_run)
+        check_machine(dry_run)
+    return _Setup(root, state, credential, new_files, rule)
+
+
+def _plan_credential(token: JoinToken, state: Path) -> Credential:
+    from jetbridge.hostlink.credentials import new_credential
+
+    credential = new_credential(token)
+    typer.echo(f"join   as host {token.host}, and store its credential in {state}")
+    return credential
+
+
+def _apply(token: JoinToken, setup: _Setup) -> None:
+    from jetbridge.install import machine
+    from jetbridge.install.plan import ACCOUNT
+    from jetbridge.virt.routed.store import FOLDER, Store
+
+    # The token works only once, so the state folder must be usable before it is redeemed.
+    root, state = setup.root, setup.state
+    account = None
+    if root == SYSTEM:
+        account = machine.find_account() or machine.create_account(state)
+    if machine.is_unused(state):
+        machine.create_state(state, None, account)
+    if account and state.stat().st_uid != account.pw_uid:
+        raise CliError(
+            f"the agent runs as {ACCOUNT}, but another user owns {state}. Run"
+            f" `chown -R {ACCOUNT}: {shlex.quote(str(state))}` and repeat the command. The token is still valid"
+        )
+
+    _redeem_token(token, setup.credential, state)
+    _record_host_name(state, token.host)
+    # Whoever has the old credential, such as a thief or a clone, also has the old WireGuard key.
+    Store(root / FOLDER.relative_to(SYSTEM)).forget_key()
+    for file in setup.new_files:
+        machine.write_file(file, account)
+    setup.rule.add()
+
+
+def _print_start_command(state: Path) -> None:
+    command = f"jetbridge compute --state-dir {state}"
+    typer.echo(f"\nJoined. Start or restart the agent with `{command}` and its configuration.")
 
 
 def _check_identity(name: str, root: Path, state: Path) -> None:
@@ -192,7 +234,10 @@ def _redeem_token(token: JoinToken, credential: Credential, state: Path) -> None
     from jetbridge.hostlink.credentials import digest, redeem
     from jetbridge.model.time_limit import format_duration
     from jetbridge.service import host_process
+    from jetbridge.service.statedir import make_state_dir
 
+    if not state.is_dir():  # in an existing folder, this would create files that root owns
+        make_state_dir(state)
     pending_file = host_process.credential_path(state, token.host).with_suffix(f".{digest(token.secret)[:16]}")
     if pending_file.exists():
         credential = host_process.read_credential(pending_file)

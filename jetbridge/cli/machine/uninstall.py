@@ -19,6 +19,7 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.reasons import some
 
 if TYPE_CHECKING:
+    from jetbridge.db.owned import Owned
     from jetbridge.install.guests import Guest
     from jetbridge.install.removal import Installation
 
@@ -62,9 +63,7 @@ def uninstall(
 
 
 def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[str, Any]:
-    from jetbridge.install.plan import NETWORK_UNIT
     from jetbridge.model.routed import HOST_NETWORK
-    from jetbridge.virt.host_boot.script import SCRIPT
 
     owned = installation.owned()
     if owned.busy and installation.units and not force:
@@ -77,10 +76,30 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
         needs_network = any(network == HOST_NETWORK for guest in guests for network, _ in guest.nics)
     except JetbridgeError as error:
         warn(f"cannot list the guests: {error.message}")
-        guests, needs_network = [], installation.has_routed_network
+        guests, needs_network = [], installation.has_routed_network  # a guest may be using it
     if needs_network:
         installation.keep_network_unit()
+
     _show_units(installation)
+    _show_kept_guests(installation, guests, owned, needs_network)
+    kept = _kept_paths(installation)
+    for path, purpose in kept.items():
+        typer.echo(f"keep   {path}: {purpose}")
+    rules = installation.image_rules
+    if rules.are_needed and installation.base_images():
+        typer.echo(f"change {rules.path}: let libvirt read the guests' images")
+
+    if not (installation.units or kept):
+        typer.echo("Nothing to do.")
+    elif not dry_run:
+        _remove_service(installation, needs_network)
+    return {"guests": _views(guests), "shelved": owned.shelved, "deleted": [], "kept": [str(path) for path in kept]}
+
+
+def _show_kept_guests(installation: Installation, guests: list[Guest], owned: Owned, needs_network: bool) -> None:
+    """Show what becomes of the servers and their network without the service."""
+    from jetbridge.install.plan import NETWORK_UNIT
+
     if needs_network:
         typer.echo(f"keep   {NETWORK_UNIT}: it keeps the guests connected and isolated, with their present rules")
         warn(
@@ -98,8 +117,15 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
             f"these servers are released: {cell(some(owned.released, 5))}. If one has a flavor with GPUs, `virsh` would"
             " start it without them. To keep them, run `openstack server start` while the service runs, and uninstall then"
         )
+
+
+def _kept_paths(installation: Installation) -> dict[Path, str]:
+    """Return the files and folders that stay, each with its purpose."""
+    from jetbridge.virt.host_boot.script import SCRIPT
+
+    records = "credential" if installation.is_joined else "database"
     purposes = {
-        installation.state: f"the {'credential' if installation.is_joined else 'database'} and the guests' disks",
+        installation.state: f"the {records} and the guests' disks",
         installation.images: "images, which the guests' disks are based on",
         installation.volumes: "volumes",
         installation.config: "configuration, users and certificates",
@@ -108,26 +134,22 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
     kept |= dict.fromkeys(installation.separate_units(), "init did not write this unit")
     if installation.boot_files.read().cards:
         kept[installation.root / SCRIPT] = "keeps the guests' cards on vfio-pci. `jetbridge bind --undo` returns them"
-    for path, purpose in kept.items():
-        typer.echo(f"keep   {path}: {purpose}")
-    rules = installation.image_rules
-    if rules.are_needed and installation.base_images():
-        typer.echo(f"change {rules.path}: let libvirt read the guests' images")
-    if not (installation.units or kept):
-        typer.echo("Nothing to do.")
-    elif not dry_run:
-        had_backups = bool(installation.backup_timer.units())
-        installation.remove_units()
-        if not needs_network:
-            installation.remove_routed_network()
-        if rules.are_needed:
-            rules.allow(installation.base_images())
-        typer.echo("\nDone. `virsh start DOMAIN` starts a guest, and `virsh autostart DOMAIN` does so at every boot.")
-        reinstall_command = "`jetbridge join` with a new token" if installation.is_joined else "`jetbridge init`"
-        typer.echo(f"{reinstall_command} brings the service back. `jetbridge uninstall --purge` deletes what was kept.")
-        if had_backups:
-            typer.echo("The nightly backup resumes only when you also run `jetbridge backups setup`.")
-    return {"guests": _views(guests), "shelved": owned.shelved, "deleted": [], "kept": [str(path) for path in kept]}
+    return kept
+
+
+def _remove_service(installation: Installation, needs_network: bool) -> None:
+    """Remove the units, and leave the guests able to start with libvirt alone."""
+    had_backups = bool(installation.backup_timer.units())
+    installation.remove_units()
+    if not needs_network:
+        installation.remove_routed_network()
+    if installation.image_rules.are_needed:
+        installation.image_rules.allow(installation.base_images())
+    typer.echo("\nDone. `virsh start DOMAIN` starts a guest, and `virsh autostart DOMAIN` does so at every boot.")
+    reinstall_command = "`jetbridge join` with a new token" if installation.is_joined else "`jetbridge init`"
+    typer.echo(f"{reinstall_command} brings the service back. `jetbridge uninstall --purge` deletes what was kept.")
+    if had_backups:
+        typer.echo("The nightly backup resumes only when you also run `jetbridge backups setup`.")
 
 
 def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, Any]:
@@ -135,41 +157,28 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
     from jetbridge.install.plan import ACCOUNT
 
     plan, owned = installation.plan_purge(), installation.owned()
-    shelved = owned.shelved
+    unbinding = plan_undo(installation.root)
+    deleted = installation.boot_files.existing() + plan.paths
+    kept = plan.kept | dict.fromkeys(installation.backup_timer.passwords(), "the backups cannot be read without it")
+    has_network = installation.has_routed_network
+    removes_account = installation.can_remove_account(plan.kept)
+
     _show_units(installation)
     for guest in plan.guests:
         typer.echo(f"delete {_describe(guest)}")
-    for name in shelved:
+    for name in owned.shelved:
         typer.echo(f"delete shelved server {cell(name)}")
-    if has_network := installation.has_routed_network:
+    if has_network:
         typer.echo(_REMOVE_NETWORK)
-    unbinding, boot_files = plan_undo(installation.root), installation.boot_files.existing()
     has_binding = bind.show_plan(unbinding)
     for path in plan.paths:
         typer.echo(f"delete {cell(path)}")
-    if rules := installation.image_rules.rules_except(plan.kept):
-        typer.echo(f"change {installation.image_rules.path}: remove the rules that uninstall wrote")
-    if has_cpu_map_rule := installation.cpu_map_rule.is_ours:
-        typer.echo(f"change {installation.cpu_map_rule.path}: remove the rule for guests with huge pages")
-    if removes_account := installation.can_remove_account(plan.kept):
+    has_rules = _show_removed_rules(installation, plan.kept)
+    if removes_account:
         typer.echo(f"delete the system user {ACCOUNT}")
-    passwords = dict.fromkeys(installation.backup_timer.passwords(), "the backups cannot be read without it")
-    for path, reason in (plan.kept | passwords).items():
-        typer.echo(f"keep   {cell(path)}: {reason}")
-    for vgpu in (each for guest in plan.guests for each in guest.vgpus):
-        typer.echo(f"keep   vGPU {vgpu}. To remove it: mdevctl stop -u {vgpu}; mdevctl undefine -u {vgpu}")
-    if owned.elsewhere:
-        warn(
-            f"the servers on joined hosts keep running, and Jetbridge can never manage them again: {cell(some(owned.elsewhere, 5))}."
-            " To remove them, delete them through the API before the purge"
-        )
-    if installation.is_joined:
-        warn(
-            "the controller keeps this host and its servers in its records. Drain the host first, or delete its servers."
-            " Then remove it there with `openstack compute service delete`. If this machine is a clone of the host,"
-            " do none of that: the records are the original's"
-        )
-    changes_machine = rules or has_cpu_map_rule or has_network or has_binding or removes_account
+    _show_leftovers(installation, kept, plan.guests, owned)
+
+    changes_machine = has_rules or has_network or has_binding or removes_account
     if not (installation.units or plan.guests or plan.paths or changes_machine):
         typer.echo("Nothing to do.")
     elif not dry_run:
@@ -181,8 +190,43 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
         typer.echo("\nDone. The program itself is still installed.")
         if has_binding:
             typer.echo(bind.return_text(unbinding))
-    deleted, kept = ([str(path) for path in paths] for paths in (boot_files + plan.paths, plan.kept | passwords))
-    return {"guests": _views(plan.guests), "shelved": shelved, "deleted": deleted, "kept": kept}
+    return {
+        "guests": _views(plan.guests),
+        "shelved": owned.shelved,
+        "deleted": [str(path) for path in deleted],
+        "kept": [str(path) for path in kept],
+    }
+
+
+def _show_removed_rules(installation: Installation, kept: dict[Path, str]) -> bool:
+    """Show the AppArmor rules that a purge removes, and return whether there are any."""
+    has_image_rules = bool(installation.image_rules.rules_except(kept))
+    if has_image_rules:
+        typer.echo(f"change {installation.image_rules.path}: remove the rules that uninstall wrote")
+    has_cpu_map_rule = installation.cpu_map_rule.is_ours
+    if has_cpu_map_rule:
+        typer.echo(f"change {installation.cpu_map_rule.path}: remove the rule for guests with huge pages")
+    return has_image_rules or has_cpu_map_rule
+
+
+def _show_leftovers(installation: Installation, kept: dict[Path, str], guests: list[Guest], owned: Owned) -> None:
+    """Show what a purge leaves, on this machine and on others."""
+    for path, reason in kept.items():
+        typer.echo(f"keep   {cell(path)}: {reason}")
+    for guest in guests:
+        for vgpu in guest.vgpus:
+            typer.echo(f"keep   vGPU {vgpu}. To remove it: mdevctl stop -u {vgpu}; mdevctl undefine -u {vgpu}")
+    if owned.elsewhere:
+        warn(
+            f"the servers on joined hosts keep running, and Jetbridge can never manage them again: {cell(some(owned.elsewhere, 5))}."
+            " To remove them, delete them through the API before the purge"
+        )
+    if installation.is_joined:
+        warn(
+            "the controller keeps this host and its servers in its records. Drain the host first, or delete its servers."
+            " Then remove it there with `openstack compute service delete`. If this machine is a clone of the host,"
+            " do none of that: the records are the original's"
+        )
 
 
 def _delete(installation: Installation, confirmed: list[Guest], removes_account: bool) -> None:
