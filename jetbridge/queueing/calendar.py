@@ -257,7 +257,7 @@ class Calendar:
             if time >= after and all(steps.at(time) >= amount for steps, amount in wanted):
                 yield time
 
-    def spare(self, demand: Demand, time: float) -> int:
+    def devices_left(self, demand: Demand, time: float) -> int:
         """Count the matching devices that would stay free if the demand were served. A shortage is negative."""
         return sum(self.min_free(need.pools, time, time) - need.count for need in demand.needs)
 

@@ -49,24 +49,26 @@ class _Refused(NamedTuple):
 class Planner:
     """Enters requests into a timetable, in order. A later request never delays the promise to an earlier one.
 
-    These are its results, by server:
-
-    - ``starts`` have their turn now, and ``promises`` later. ``preemptions`` make room for some of the promises.
-    - ``held_back`` has what was in the way of each request that could not start, at its place in the queue.
-    - ``staying`` could move now, and have a promise on their own host instead.
-
-    ``soon`` is the latest start that needs no more than one turnover.
+    A planner serves one decision. ``_start_on`` enters a start, and ``book`` a promise.
     """
 
     def __init__(self, state: State) -> None:
-        self.state, self.table = state, Timetable(state)
-        self.soon = self.table.turnover + 1
-        self.slots, self.groups = OpenSlots(self.table), groups.Decisions()
-        self.starts: dict[str, Start] = {}
-        self.promises: dict[str, Promise] = {}
-        self.preemptions: list[Preemption] = []
-        self.held_back: dict[str, Obstacles] = {}
-        self.staying: set[str] = set()
+        self.state = state
+
+        # What the earlier requests have left for the next one.
+        self.table = Timetable(state)  # each host's calendars
+        self.slots = OpenSlots(self.table)  # the reserved places that a request can still take
+        self.groups = groups.Decisions()  # each affinity group's host, and the members that start together
+        self.soon = self.table.turnover + 1  # the latest start that needs no more than one turnover
+
+        # The decisions. Each key is a server.
+        self.starts: dict[str, Start] = {}  # these have their turn now
+        self.promises: dict[str, Promise] = {}  # these have it later
+        self.preemptions: list[Preemption] = []  # the victims that make room for some of the promises
+
+        # Why requests wait, for ``waits.py``. No decision depends on these.
+        self.held_back: dict[str, Obstacles] = {}  # what was in a request's way, at its place in the queue
+        self.staying: set[str] = set()  # these could move now, and have a promise on their own host instead
 
     # --- the pass ---
 
@@ -324,7 +326,7 @@ class Planner:
             has_failed = host in request.failed_hosts
             preempts = request.moves_to(host) and self.is_occupied(request, host)
             copies = request.delay_on(host) > 0
-            devices_left = self.calendar(request, host).spare(request.shape.demands[host], 0)
+            devices_left = self.calendar(request, host).devices_left(request.shape.demands[host], 0)
             return has_failed, preempts, copies, devices_left, host
 
         return request.home if request.home in hosts else min(hosts, key=rank)
@@ -432,7 +434,7 @@ class Planner:
 
         def shortfall(host: str) -> tuple[int, bool, float, str]:
             calendar, demand = self.calendar(request, host), request.shape.demands[host]
-            missing_devices = max(-calendar.spare(demand, UNDATED), 0)
+            missing_devices = max(-calendar.devices_left(demand, UNDATED), 0)
             return missing_devices, request.moves_to(host), calendar.missing_share(demand), host
 
         # A host that has refused the request although it is empty will not become better by waiting.

@@ -87,7 +87,7 @@ def _hosts_for(
         host: Booking(demand, start, end, Cause.RESERVED, wanted.arrival)
         for host, demand in table.demands(wanted.shape)
     }
-    tightest = sorted(bookings, key=lambda host: (table.firm(host).spare(bookings[host].demand, start), host))
+    tightest = sorted(bookings, key=lambda host: (table.firm(host).devices_left(bookings[host].demand, start), host))
     turns = [*(each for each in preferred.items() if each[0] in bookings), *((host, count) for host in tightest)]
     found: list[str] = []
     for host, most in turns:

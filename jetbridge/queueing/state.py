@@ -144,43 +144,38 @@ def spare_name(server: str) -> str:
 
 
 class Request(NamedTuple):
-    """A create, start, unshelve or move of one server.
-
-    - ``seconds`` is how long its time limit lets it hold the devices, or None without a limit.
-    - ``host`` is the only host allowed.
-    - ``flavor`` lets it use a reservation of its project for that flavor. With None it uses no reservation.
-    - ``protected`` is the time at which a plan listed it in ``Plan.protect``.
-    - ``refused_on`` are hosts that the scheduler has just refused for a reason that the policy does not see.
-    - ``reservation`` is the one in which its server runs or last ran. It may use that one with any flavor.
-    - ``affinity`` is the server group whose members must share a host.
-    - ``home`` is the host with the disks of a released server, and ``copy_seconds`` the time to copy them to each other.
-    - ``patience`` is how many seconds longer it may wait.
-    - ``failed_hosts`` are chosen last.
-    - A start ``without_gpus`` is promised no later turn, which would keep the memory of a free GPU from others.
-    - ``unplaced_members`` are the new servers of its affinity group that have no host yet.
-    - ``members`` are the requests that it stands for, if ``groups.joined`` has made it.
-    """
+    """A create, start, unshelve or move of one server. A plain create needs only the first five fields."""
 
     server: str
     project: str
     shape: Shape
     submitted: datetime
-    seconds: int | None = None
-    host: str | None = None
-    preemptible: bool = False
-    flavor: str | None = None
-    protected: datetime | None = None
-    refused_on: frozenset[str] = frozenset()
-    keeps_disk: bool = False
-    reservation: str | None = None
-    affinity: str | None = None
-    home: str | None = None
-    copy_seconds: Mapping[str, float] = {}
-    patience: float = inf
-    failed_hosts: frozenset[str] = frozenset()
-    without_gpus: bool = False
-    unplaced_members: frozenset[str] = frozenset()
-    members: tuple[Request, ...] = ()
+    seconds: int | None = None  # how long its time limit lets it hold the devices. None: no limit
+    keeps_disk: bool = False  # it is released at its end, not shelved or deleted
+
+    # Its place in the queue.
+    preemptible: bool = False  # it comes after all regular requests, and may be stopped for one
+    protected: datetime | None = None  # when a plan listed it in ``Plan.protect``
+    patience: float = inf  # how many seconds longer it may wait
+    without_gpus: bool = False  # it is promised no later turn, which would keep the memory of a free GPU from others
+
+    # The hosts that it may use, among those of its shape.
+    host: str | None = None  # the only one allowed
+    refused_on: frozenset[str] = frozenset()  # just refused by the scheduler, for a reason that the policy does not see
+    failed_hosts: frozenset[str] = frozenset()  # chosen last
+
+    # The disks of a released server.
+    home: str | None = None  # the host that has them
+    copy_seconds: Mapping[str, float] = {}  # the time to copy them, by destination
+
+    # The reservations that it may use.
+    flavor: str | None = None  # those of its project for this flavor. None: it uses no reservation
+    reservation: str | None = None  # the one in which its server runs or last ran, whatever its flavor
+
+    # Its affinity group.
+    affinity: str | None = None  # the server group whose members must share a host
+    unplaced_members: frozenset[str] = frozenset()  # the group's new servers that have no host yet
+    members: tuple[Request, ...] = ()  # the requests that it stands for, if ``groups.joined`` has made it
 
     @property
     def servers(self) -> int:

@@ -242,7 +242,7 @@ class Timetable:
     def _best_host(self, slot: Slot) -> str | None:
         """Return the host that has room for the slot, and the fewest devices left over."""
         fitting = (
-            (self.firm(host).spare(demand, max(slot.start, self.turnover)), host)
+            (self.firm(host).devices_left(demand, max(slot.start, self.turnover)), host)
             for host, demand in self.demands(slot.reservation.shape)
             if self._fits(slot, host)
         )
