@@ -155,6 +155,7 @@ def _lost_text(disk: UnusedDisk) -> str:
 
 
 def findings(host: AgentHost) -> list[AuditFinding]:
+    """Compare the host's volume files with the database. A volume gets one finding: the last that applies."""
     if problem := volume_files.folder_problem(host):
         return [AuditFinding("volumes", host.name, f"cannot use its volumes: {problem}")]
     files = host.connection.volumes
@@ -165,18 +166,32 @@ def findings(host: AgentHost) -> list[AuditFinding]:
         inactive = {each.volume_id for each in copy_rows.listing(conn, host=host.name, role=CopyRole.CURRENT.value)}
         orphans = volumes.orphaned_attachments(conn, host=host.name)
         lost = [each for each in lost_disks.listing(conn) if each.volume]
-    texts = {key: f"is not in the database, and is left alone. Its file is {files.path(key)}" for key in unknown}
-    moved = {each.id: each.host for each in lost if each.kind is DiskKind.VOLUME}
-    for disk in (each for each in lost if each.host == host.name and (each.id in present or each.copy_uuid)):
-        texts[disk.id] = _lost_text(disk)
+    texts = {}
+
+    # Files that the database does not expect here.
+    for key in unknown:
+        texts[key] = f"is not in the database, and is left alone. Its file is {files.path(key)}"
+    for disk in lost:
+        if disk.host == host.name and (disk.id in present or disk.copy_uuid):
+            texts[disk.id] = _lost_text(disk)
+
+    # Volumes that the database has here. The file of one that has just moved in may still await its activation.
+    with_file = present | inactive
+    found_on = {each.id: each.host for each in lost if each.kind is DiskKind.VOLUME}
     for key, volume in known.items():
         if volume.status == VolumeStatus.DELETING and volume.fault:
             texts[key] = f"cannot be deleted yet: {volume.fault}"
-        elif volume.status == VolumeStatus.AVAILABLE and volume.folder_id and key not in present | inactive:
-            if key in moved:
-                texts[key] = f"has no file here, but host {moved[key]} has one. See `jetbridge adopt --dry-run`"
-                continue
-            command = f"openstack volume {'snapshot ' if volume.snapshot_of else ''}delete {key}"
-            texts[key] = f"has no file. Put {files.path(key)} back from a backup, or run `{command}`"
-    texts |= {each.volume_id: f"is still attached to the deleted server {each.server_uuid}" for each in orphans}
+        elif volume.status == VolumeStatus.AVAILABLE and volume.folder_id and key not in with_file:
+            texts[key] = _missing_text(host, volume, found_on.get(key))
+
+    for attachment in orphans:
+        texts[attachment.volume_id] = f"is still attached to the deleted server {attachment.server_uuid}"
     return [AuditFinding("volumes", key, text) for key, text in sorted(texts.items())]
+
+
+def _missing_text(host: AgentHost, volume: LocalVolume, found_on: str | None) -> str:
+    if found_on is not None:
+        return f"has no file here, but host {found_on} has one. See `jetbridge adopt --dry-run`"
+    noun = "volume snapshot" if volume.snapshot_of else "volume"
+    path = host.connection.volumes.path(volume.id)
+    return f"has no file. Put {path} back from a backup, or run `openstack {noun} delete {volume.id}`"

@@ -20,35 +20,56 @@ def cpu_topology(
     image best, prefer few threads, then one socket per NUMA node if there are several, then many sockets,
     or with ``few_sockets`` as few as possible.
     """
-    counts = [name for name in _COUNTS if name in settings.entries]
+    preferred = _counts_of_image(settings)
     # An image's topology replaces the flavor's as a whole.
-    preferred = {_COUNTS.index(name): settings.number(name) for name in counts if settings.entries[name].from_image}
-    counts = [] if preferred else counts
-    limits = [name for name in _LIMITS if name in settings.entries]
-    for part, wanted in preferred.items():
-        if (wanted or 0) > (settings.number(_LIMITS[part]) or wanted or 0):
-            raise settings.refusal(
-                _COUNTS[part], f"it exceeds the {settings.entries[_LIMITS[part]]}. Change one of them"
-            )
+    binding_keys = _LIMITS if preferred else (*_LIMITS, *_COUNTS)
+    shapes = _allowed_shapes(settings, vcpus, [name for name in binding_keys if name in settings.entries])
+    # Linux warns of a socket that spans NUMA nodes, but desktop Windows would leave further sockets unused.
+    wants_few_sockets = few_sockets and (numa_nodes <= 1 or settings.windows)
+
+    def rank(shape: tuple[int, int, int]) -> tuple[int, ...]:
+        sockets, cores, threads = shape
+        matches = sum(shape[part] == number for part, number in preferred.items())
+        has_socket_per_node = numa_nodes > 1 and sockets == numa_nodes
+        is_compact = wants_few_sockets and cores * threads <= _MAX_SOCKET_CPUS
+        by_sockets = -sockets if is_compact else sockets
+        return matches, -threads, has_socket_per_node, is_compact, by_sockets
+
+    return max(shapes, key=rank)
+
+
+def _counts_of_image(settings: GuestSettings) -> dict[int, int | None]:
+    """Return the counts that the image prefers, by index in ``CPU_PARTS``. Refuse one that exceeds its limit."""
+    counts = {}
+    for part, name in enumerate(_COUNTS):
+        if name not in settings.entries or not settings.entries[name].from_image:
+            continue
+        wanted, limit = settings.number(name), settings.number(_LIMITS[part])
+        if wanted and limit and wanted > limit:
+            raise settings.refusal(name, f"it exceeds the {settings.entries[_LIMITS[part]]}. Change one of them")
+        counts[part] = wanted
+    return counts
+
+
+def _allowed_shapes(settings: GuestSettings, vcpus: int, keys: list[str]) -> list[tuple[int, int, int]]:
+    """Return the topologies that satisfy all ``keys``. A refusal names the first key that leaves none."""
     divisors = [number for number in range(1, vcpus + 1) if vcpus % number == 0]
-    shapes = [(s, c, vcpus // (s * c)) for s in divisors for c in divisors if vcpus % (s * c) == 0]
-    for name in (*limits, *counts):
+    shapes = [
+        (sockets, cores, vcpus // (sockets * cores))
+        for sockets in divisors
+        for cores in divisors
+        if vcpus % (sockets * cores) == 0
+    ]
+    for name in keys:
         number = settings.number(name) or 0
-        if name in limits:
+        if name in _LIMITS:
             shapes = [shape for shape in shapes if shape[_LIMITS.index(name)] <= number]
         else:
             shapes = [shape for shape in shapes if shape[_COUNTS.index(name)] == number]
         if not shapes:
-            others = "".join(f" and the {settings.entries[other]}" for other in (*limits, *counts) if other != name)
+            others = "".join(f" and the {settings.entries[other]}" for other in keys if other != name)
             raise settings.refusal(name, f"no topology fits it, {vcpus} vCPUs{others}. Change one of them")
-
-    def rank(shape: tuple[int, int, int]) -> tuple[int, ...]:
-        matches = sum(shape[part] == number for part, number in preferred.items())
-        # Linux warns of a socket that spans NUMA nodes, but desktop Windows would leave further sockets unused.
-        is_compact = few_sockets and vcpus // shape[0] <= _MAX_SOCKET_CPUS and (numa_nodes <= 1 or settings.windows)
-        return matches, -shape[2], shape[0] == numa_nodes > 1, is_compact, -shape[0] if is_compact else shape[0]
-
-    return max(shapes, key=rank)
+    return shapes
 
 
 def realtime_cpus(settings: GuestSettings, vcpus: int) -> frozenset[int]:

@@ -175,6 +175,20 @@ def summary(
     """
     if not groups:
         return "No compute host is known: start an agent and check its log."
+    totals = totals or {}
+    by_filter, reasons = _describe_filters(groups)
+    considered = counted(sum(group.host_count for group in groups), "host")
+    sentences = [f"{considered} considered: {by_filter}"]
+    sentences += _describe_shortages(groups, reasons, totals, with_pending)
+    offered = [alias for alias, words in totals.items() if words is not None]
+    if hints := _hints(reasons, offered):
+        sentences.append(f"{'Hint' if len(hints) == 1 else 'Hints'}: {'; '.join(hints)}")
+    text = ". ".join(sentences)
+    return text if len(text) <= MAX_CHARACTERS else text[: MAX_CHARACTERS - 1].rstrip() + "…"
+
+
+def _describe_filters(groups: Sequence[VerdictGroup]) -> tuple[str, list[Reason]]:
+    """Return a text such as "3 refused by A (why), 1 by B (why)", and the reasons that it shows."""
     refused: Counter[str | None] = Counter()
     for group in groups:
         if not group.passed:
@@ -183,24 +197,34 @@ def summary(
     reasons: list[Reason] = []
     for name, count in refused.most_common():
         counts = _count_reasons(group for group in groups if group.filter == name)
-        parts.append(f"{count} {'' if parts else 'refused '}by {name} ({_describe_reasons(counts)})")
+        by = "by" if parts else "refused by"
+        parts.append(f"{count} {by} {name} ({_describe_reasons(counts)})")
         reasons += [reason for reason, _ in counts[:MAX_REASONS]]
-    known = {alias: words for alias, words in (totals or {}).items() if words is not None}
-    short_aliases = {reason.request for reason in reasons if reason.rule in SHORTAGE_RULES}
-    only_devices = all(group.reason and group.reason.rule in SHORTAGE_RULES for group in groups)
-    maxima = _per_host_maxima(groups) if only_devices and not with_pending else {}
-    sentences = [f"{counted(sum(group.host_count for group in groups), 'host')} considered: {', '.join(parts)}"]
-    sentences += [words + maxima.get(alias, "") for alias, words in known.items() if alias in short_aliases]
-    if not_offered := [alias for alias in totals or {} if alias in short_aliases - known.keys()]:
+    return ", ".join(parts), reasons
+
+
+def _describe_shortages(
+    groups: Sequence[VerdictGroup], shown: Sequence[Reason], totals: Mapping[str, str | None], with_pending: bool
+) -> list[str]:
+    """Return sentences on the fleet's stock of the devices that the ``shown`` reasons lack."""
+    lacking = {reason.request for reason in shown if reason.rule in SHORTAGE_RULES}
+    # A host that was refused for another reason may have enough devices, so nothing can then be said of all hosts.
+    all_lack_devices = all(group.reason and group.reason.rule in SHORTAGE_RULES for group in groups)
+    maxima = _per_host_maxima(groups) if all_lack_devices and not with_pending else {}
+    sentences, scarce, not_offered = [], [], []
+    for alias, words in totals.items():
+        if alias not in lacking:
+            continue
+        if words is None:
+            not_offered.append(alias)
+        else:
+            scarce.append(alias)
+            sentences.append(words + maxima.get(alias, ""))
+    if not_offered:
         sentences.append(f"No host offers a device of {' or '.join(not_offered)}: {_DEVICE_SPEC_ADVICE}")
-    if len(short_aliases & known.keys()) > 1 and only_devices:
-        sentences.append(
-            f"No host has enough of {' and '.join(alias for alias in known if alias in short_aliases)} at once"
-        )
-    if hints := _hints(reasons, known):
-        sentences.append(f"{'Hint' if len(hints) == 1 else 'Hints'}: {'; '.join(hints)}")
-    text = ". ".join(sentences)
-    return text if len(text) <= MAX_CHARACTERS else text[: MAX_CHARACTERS - 1].rstrip() + "…"
+    if len(scarce) > 1 and all_lack_devices:
+        sentences.append(f"No host has enough of {' and '.join(scarce)} at once")
+    return sentences
 
 
 def _hints(reasons: Sequence[Reason], existing: Collection[str]) -> list[str]:

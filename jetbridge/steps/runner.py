@@ -247,7 +247,9 @@ class Runner:
         """Go to the named step. If it runs here, take it in the same transaction and return its job."""
         details = stored.updated(job.notes).fields
         if cause is not None:
-            part = job.current_part or (stored.step if WORKFLOWS[stored.kind].long else None)
+            part = job.current_part
+            if part is None and WORKFLOWS[stored.kind].long:
+                part = stored.step
             error = f"{error_text(cause)} (step {part})" if part else error_text(cause)
             if details.error is None:
                 details.error_host = self.host
@@ -274,7 +276,9 @@ class Runner:
         operation = operations.save(conn, replace(operation, state="running", owner=self.owner))
         if context is None or context.request_id != details.request_id:
             context = details.caller
-        server_claims = claims.of_server(conn, server) if server and (server.launched_at or server.host) else ()
+        server_claims: Collection[Claim] = ()
+        if server and (server.launched_at or server.host):  # a new server has none, which saves the query
+            server_claims = claims.of_server(conn, server)
         return Job(self, context, operation, details, server, {claim.uuid: claim for claim in server_claims}, resumed)
 
     def _run(self, context: RequestContext | None, uuid: str, operation_id: int, dead_owners: Collection[str]) -> None:

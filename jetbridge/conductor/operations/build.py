@@ -78,8 +78,9 @@ class BuildSteps:
             found = _followers(conn, job)
             return [workflows.go_to(conn, server, each, each.fields, SELECT_HOST) for server, each in found]
 
-        for operation in job.database.write(write) if job.details.followers else ():
-            job.runner.send(job.context, operation)
+        if job.details.followers:
+            for operation in job.database.write(write):
+                job.runner.send(job.context, operation)
         waiting.enter_queue(job, storing(failure=None, followers=[]))
 
     def _release_follower(
@@ -170,8 +171,9 @@ class BuildSteps:
                 for follower, operation in _followers(conn, job)
             ]
 
-        for operation in job.database.write(write) if details.followers else ():
-            job.runner.send(job.context, operation)
+        if details.followers:
+            for operation in job.database.write(write):
+                job.runner.send(job.context, operation)
         fields = {"request_id": job.context.request_id, "server": server.uuid}
         logger.warning("The build of server %s failed: %s", server.uuid, details.error, extra=fields)
 

@@ -97,7 +97,7 @@ class _Drain:
         admission.require(
             self.conn, admission.delegate_of(self.context), server, "migrate", self.settings.service_down_time
         )
-        assert move.spec is not None  # only a volume and a blocked server have none
+        assert move.spec is not None  # or it would not be as planned
         queued = workflows.begin(
             self.conn, self.context, server, "migration", storing(spec=move.spec, parent=self.operation_id)
         )

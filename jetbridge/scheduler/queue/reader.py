@@ -130,46 +130,75 @@ class StateReader:
             models = {model.host.name: model for model in self._models.values()}
             on_hosts = _current_servers(models.values())
             entries = {each.instance_uuid: each for each in queue.entries(conn)}
-            granted = {
-                uuid: self._models[each.compute_node_id].host.name
-                for uuid, each in entries.items()
-                if each.compute_node_id in self._models
-            }
-            stored: dict[str, tuple[RequestSpec, Collection[str]]] = {}
-            for key, server in {each.shape: server for server, each in entries.items()}.items():
-                spec, avoided = self._stored.get(key) or queue.request(conn, server)
-                stored[key] = replace(spec, instance_uuid=server), avoided  # its constraints need a server that exists
+            granted = self._granted_hosts(entries)
+
+            # The kinds of request: those in the queue and in ``specs`` by shape key, and the reserved ones by ID.
+            stored = self._one_request_per_shape(conn, entries)
             asked = [shape_key(conn, spec, excluded) for spec in specs]
-            stored |= {key: (spec, excluded) for key, spec in zip(asked, specs, strict=True)}
-            kinds = {key: self._kind(conn, key, *each, granted) for key, each in stored.items()}
+            for key, spec in zip(asked, specs, strict=True):
+                stored[key] = spec, excluded
+            kinds = {key: self._kind(conn, key, spec, avoided, granted) for key, (spec, avoided) in stored.items()}
             booked = _following_servers(conn, reservations.current(conn, now), changed)
-            starting = {*entries, *queue_inputs.in_operation(conn, [MOVE_AND_START])} if booked else set()
-            kinds |= {each.id: self._reserved_kind(conn, each, on_hosts) for each in booked}
-            self._stored = stored | {_reserved_key(conn, each): (each.spec, ()) for each in booked}
+            for reservation in booked:
+                kinds[reservation.id] = self._reserved_kind(conn, reservation, on_hosts)
+                stored[_reserved_key(conn, reservation)] = reservation.spec, ()
+            self._stored = stored  # ``read`` keeps the cached shapes of these
+
             requests = {uuid: kinds[each.shape] for uuid, each in entries.items()}
             requests |= {spec.instance_uuid: kinds[key] for key, spec in zip(asked, specs, strict=True)}
-            movable = [on_hosts[uuid] for uuid, kind in requests.items() if _may_move(kind) and uuid in on_hosts]
-            servers = Servers(
-                now,
-                frozenset(uuid for uuid, server in on_hosts.items() if server.footprint is Footprint.FULL),
-                queue_inputs.timers(conn),
-                reservation_members.read(conn, now) if booked else {},
-                queue_inputs.in_operation(conn, RELEASING_OPERATIONS),
-                self._copy_seconds(conn, movable, now),
-            )
+            servers = self._servers(conn, now, on_hosts, requests, has_reservations=bool(booked))
+            reserved = _policy_reservations(conn, booked, kinds, entries)
             waiting = self._waiting(servers, entries, kinds, models)
+            # These only order and forecast the waiting requests, so an empty queue saves their queries.
             usage = self._usage.read(conn, now) if waiting else {}
             idle = idle_servers.release_times(conn, now) if waiting else {}
-        held = [holder for model in models.values() for holder in servers.holders(model)]
-        held += filter(
-            None,
-            (servers.promised_holder(kinds[entries[each].shape], entries[each], granted[each]) for each in granted),
-        )
-        promises = [to_policy(each, kinds[each.id]) for each in booked]
-        # A place that followed its server during a move would take the devices that the move was meant to reach.
-        promises = [each._replace(home=None) if each.server in starting else each for each in promises]
-        state = State(now, [model.host for model in models.values()], held, waiting, promises, usage, self._rules, idle)
+
+        holders = [holder for model in models.values() for holder in servers.holders(model)]
+        for uuid, host in granted.items():
+            entry = entries[uuid]
+            if holder := servers.promised_holder(kinds[entry.shape], entry, host):
+                holders.append(holder)
+        hosts = [model.host for model in models.values()]
+        state = State(now, hosts, holders, waiting, reserved, usage, self._rules, idle)
         return QueueView(state, tuple(kinds[key] for key in asked), fleet, models, entries, kinds, servers, booked)
+
+    def _granted_hosts(self, entries: Mapping[str, Entry]) -> dict[str, str]:
+        """Return the host of each request that has had its turn, by server."""
+        return {
+            uuid: self._models[entry.compute_node_id].host.name
+            for uuid, entry in entries.items()
+            if entry.compute_node_id in self._models
+        }
+
+    def _one_request_per_shape(
+        self, conn: Connection, entries: Mapping[str, Entry]
+    ) -> dict[str, tuple[RequestSpec, Collection[str]]]:
+        """Return a request and the hosts that it avoids, by shape key."""
+        server_of_shape = {entry.shape: server for server, entry in entries.items()}
+        found: dict[str, tuple[RequestSpec, Collection[str]]] = {}
+        for key, server in server_of_shape.items():
+            spec, avoided = self._stored.get(key) or queue.request(conn, server)
+            found[key] = replace(spec, instance_uuid=server), avoided  # its constraints need a server that exists
+        return found
+
+    def _servers(
+        self,
+        conn: Connection,
+        now: datetime,
+        on_hosts: Mapping[str, Server],
+        requests: Mapping[str, RequestKind],
+        *,
+        has_reservations: bool,
+    ) -> Servers:
+        movable = [on_hosts[uuid] for uuid, kind in requests.items() if _may_move(kind) and uuid in on_hosts]
+        return Servers(
+            now,
+            frozenset(uuid for uuid, server in on_hosts.items() if server.footprint is Footprint.FULL),
+            queue_inputs.timers(conn),
+            reservation_members.read(conn, now) if has_reservations else {},
+            queue_inputs.in_operation(conn, RELEASING_OPERATIONS),
+            self._copy_seconds(conn, movable, now),
+        )
 
     def _update_hosts(self, conn: Connection, fleet: Fleet) -> None:
         models = {}
@@ -177,10 +206,12 @@ class StateReader:
             known = self._models.get(state.compute_node_id)
             models[state.compute_node_id] = known if known and known.state is state else read_host(conn, state)
         empty = (model.empty for model in models.values())
-        same_hosts = [state.host for state in fleet] == [
-            state.host for state in self._empty
-        ] and models.keys() == self._models.keys()
-        self._models, self._empty = models, self._empty.changed(empty) if same_hosts else Fleet(empty)
+        same_names = [state.host for state in fleet] == [state.host for state in self._empty]
+        if same_names and models.keys() == self._models.keys():
+            self._empty = self._empty.changed(empty)
+        else:
+            self._empty = Fleet(empty)
+        self._models = models
 
     def _kind(
         self, conn: Connection, key: str, spec: RequestSpec, excluded: Collection[str], granted: Mapping[str, str]
@@ -257,7 +288,10 @@ def _following_servers(
     for each in stored:
         reservation = each if each.server in living else replace(each, server=None)
         present = reservation.following(requests.get(str(reservation.server)))
-        (same if present.needs_the_same_as(reservation) else different).append(present)
+        if present.needs_the_same_as(reservation):
+            same.append(present)
+        else:
+            different.append(present)
     return same + different
 
 
@@ -266,6 +300,22 @@ def _reserved_key(conn: Connection, reservation: StoredReservation) -> str:
     if reservation.server is None:
         return reservation.id
     return f"{reservation.id} {shape_key(conn, reservation.spec, ())}"
+
+
+def _policy_reservations(
+    conn: Connection, booked: Sequence[StoredReservation], kinds: Mapping[str, RequestKind], queued: Collection[str]
+) -> list[Reservation]:
+    if not booked:
+        return []
+    starting = {*queued, *queue_inputs.in_operation(conn, [MOVE_AND_START])}
+    found = []
+    for stored in booked:
+        reservation = to_policy(stored, kinds[stored.id])
+        if reservation.server in starting:
+            # A place that followed its server during a move would take the devices that the move was meant to reach.
+            reservation = reservation._replace(home=None)
+        found.append(reservation)
+    return found
 
 
 def to_policy(reservation: StoredReservation, kind: RequestKind) -> Reservation:

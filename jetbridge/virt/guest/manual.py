@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from copy import deepcopy
 from dataclasses import dataclass
 from itertools import product
@@ -54,36 +54,60 @@ def manual_edits(xml: str, generated: str | None, assigned: Collection[str]) -> 
     ``assigned`` holds the server's MAC addresses, PCI addresses and mdev UUIDs.
     """
     root, folder = mapping.read(xml), folder_of(xml)
-    our_device_ids = {*assigned, *hostdevs_of(generated), *mdevs_of(generated)} if generated else set(assigned)
-    generated_elements = {_canonical(each) for each in _elements(mapping.read(generated))} if generated else None
-    originals = {_identity(each): each for each in mapping.read(generated or "<domain/>").findall("devices/*")}
-    disks = root.findall("devices/disk[@device='disk']")
-    has_root = any(_source(disk) == f"{folder}/{name}" for disk in disks for name in _ROOT_DISKS)
+    generated_root = mapping.read(generated or "<domain/>")
+    unchanged = {_canonical(each) for each in _elements(generated_root)}
+    originals = {_identity(each): each for each in generated_root.findall("devices/*")}
+    our_device_ids = set(assigned)
+    if generated:
+        our_device_ids.update(hostdevs_of(generated), mdevs_of(generated))
+
     edits = []
     for element in _elements(root):
         if cds.needs_no_report(element, folder):
             continue
         if _is_portable(element, folder):
-            replaces_root = not has_root and element in disks[:1]
-            in_guest_folder = folder is not None and HostPath(_source(element)).is_relative_to(folder)
-            edits.append(Edit(_describe(element), element, True, in_guest_folder or replaces_root, replaces_root))
-        elif (key := _assigned_device_id(element)) is not None:
-            if key not in our_device_ids:
-                edits.append(Edit(f"{element.tag} {key}", element))
-            else:
-                tags = _changed_parts(element, originals.get(_identity(element)))
-                edits += [Edit(f"the changed element <{tag}> of {element.tag} {key}", element) for tag in tags]
-        elif generated_elements is not None and _canonical(element) not in generated_elements:
+            edits.append(_added_device(root, element, folder))
+            continue
+        device_id = _assigned_device_id(element)
+        if device_id in our_device_ids:
+            for tag in _changed_parts(element, originals.get(_identity(element))):
+                edits.append(Edit(f"the changed element <{tag}> of {element.tag} {device_id}", element))
+        elif device_id is not None:  # a NIC or host device that Jetbridge did not assign
+            edits.append(Edit(f"{element.tag} {device_id}", element))
+        elif generated and _canonical(element) not in unchanged:
             edits.append(Edit(f"the changed element <{_tag(element)}>", element))
-    # Such devices also appear later, so only those that the generated definition has can be compared.
-    for device in (each for each in root.findall("devices/*") if volume_of(each) or each.tag in _SINGLE_DEVICES):
-        original = originals.get(_identity(device))
-        if original is not None and device.get("type") != "pci" and _settings(device) != _settings(original):
-            edits.append(Edit(f"the changed element <{device.tag}> {volume_of(device) or ''}".strip(), device))
-    if generated:
-        removed = Counter(map(_tag, _elements(mapping.read(generated)))) - Counter(map(_tag, _elements(root)))
-        edits += [Edit(f"an edit that removes <{tag}>", root) for tag in removed if tag not in _REMOVED_BY_JETBRIDGE]
+    edits += _changed_settings(root, originals)
+
+    removed = Counter(map(_tag, _elements(generated_root))) - Counter(map(_tag, _elements(root)))
+    edits += [Edit(f"an edit that removes <{tag}>", root) for tag in removed if tag not in _REMOVED_BY_JETBRIDGE]
     return edits
+
+
+def _added_device(root: Element, device: Element, folder: HostPath | None) -> Edit:
+    """Describe a portable device. If the guest's own root disk is gone, the first disk has taken its place."""
+    disks = root.findall("devices/disk[@device='disk']")
+    has_own_root = any(_source(disk) == f"{folder}/{name}" for disk in disks for name in _ROOT_DISKS)
+    replaces_root = not has_own_root and device in disks[:1]
+    in_guest_folder = folder is not None and HostPath(_source(device)).is_relative_to(folder)
+    return Edit(
+        _describe(device), device, kept=True, blocks=in_guest_folder or replaces_root, replaces_root=replaces_root
+    )
+
+
+def _changed_settings(root: Element, originals: Mapping[tuple[object, ...], Element]) -> Iterator[Edit]:
+    """Yield the edits of volumes, and of the devices that libvirt adds.
+
+    Such devices also appear later, so only those that the generated definition has can be compared.
+    """
+    for device in root.findall("devices/*"):
+        volume = volume_of(device)
+        if not volume and device.tag not in _SINGLE_DEVICES:
+            continue
+        original = originals.get(_identity(device))
+        if original is None or device.get("type") == "pci":
+            continue
+        if _settings(device) != _settings(original):
+            yield Edit(f"the changed element <{device.tag}> {volume or ''}".strip(), device)
 
 
 def _tag(element: Element) -> str:
@@ -162,10 +186,8 @@ def _keep_prerequisites(new: Element, old: Element, added: Sequence[Element]) ->
 
 def _elements(root: Element) -> Iterator[Element]:
     for element in (*root.findall("*"), *root.findall("devices/*")):
-        implied = element.tag in _DEVICES_ADDED_BY_LIBVIRT or (element.tag, element.get("model")) == (
-            "watchdog",
-            "itco",
-        )
+        is_chipset_watchdog = element.tag == "watchdog" and element.get("model") == "itco"
+        implied = element.tag in _DEVICES_ADDED_BY_LIBVIRT or is_chipset_watchdog
         if element.tag != "devices" and not implied and volume_of(element) is None:
             yield element
 

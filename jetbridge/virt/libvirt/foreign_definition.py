@@ -25,6 +25,10 @@ _WINDOWS = "features/hyperv|metadata//*[local-name()='os'][contains(@id, 'micros
 _ENLIGHTENMENTS = ("relaxed", "vapic", "vpindex", "runtime", "synic", "reset", "frequencies", "tlbflush", "ipi")
 _UNCOPYABLE = "self::*[not(source/@file or source/@dev or source/@pool) or .//encryption]"
 _MAX_DESCRIPTION = 255
+_KEPT_OF_A_DISK = (
+    "@type|@device|source|backingStore|backingStore//*|target/@dev|target/@bus|boot"
+    "|driver/@name|driver/@type|driver/@discard[. = 'unmap']"
+)
 
 _SAME_IN_EVERY_SERVER = (
     "@type|@id|name|memory|currentMemory[. = ../memory]|vcpu/text()|vcpu/@placement[. = 'static']",
@@ -73,32 +77,55 @@ class Account:
 
 
 def account_for(domain: Element) -> Account:
-    """Raises ``Invalid`` if the copy could not boot."""
+    """Sort each part of the definition into kept or dropped. Raises ``Invalid`` if the copy could not boot."""
     root = _root_disk(domain)
-    others = [each for each in _disks(domain) if each is not root]
-    data_disks = _with_buses([each for each in others if not each.xpath(_UNCOPYABLE)])
-    kept = _supported(domain, {name: rule for name, rule in _properties(domain, root).items() if rule[0]})
-    description = text_of(domain, "description") or text_of(domain, "title")
-    has_description = 0 < len(description) <= _MAX_DESCRIPTION and description.isprintable()
+    other_disks = [each for each in _disks(domain) if each is not root]
+    uncopyable = [each for each in other_disks if each.xpath(_UNCOPYABLE)]
+    data_disks = _with_buses([each for each in other_disks if each not in uncopyable])
+    rules = {name: (value, path) for name, (value, path) in _properties(domain, root).items() if value}
+    covered: set[_Key] = set()
 
-    paths = [*_SAME_IN_EVERY_SERVER, *(path for _, path in kept.values())]
-    paths += ["description|title[not(../description)]"] if has_description else []
-    covered = {key for path in paths for node in _nodes(domain, path) for key in _keys(node)}
-    covered |= {key for path in _DROPPED.values() for node in _nodes(domain, path) for key in _keys(node, whole=True)}
-    dropped = [text for text, path in _DROPPED.items() if domain.xpath(path)]
-    for disk in (root, *(each.element for each in data_disks)):
-        own = "@type|@device|source|backingStore|backingStore//*|target/@dev|target/@bus|boot|driver/@name|driver/@type"
-        covered |= {key for node in _nodes(disk, f"{own}|driver/@discard[. = 'unmap']") for key in _keys(node)}
+    def cover(element: Element, path: str, *, whole: bool = False) -> None:
+        for node in _nodes(element, path):
+            covered.update(_keys(node, whole=whole))
+
+    # What the server keeps.
+    for path in _SAME_IN_EVERY_SERVER:
+        cover(domain, path)
+    properties = {}
+    for name, (value, path) in _supported(domain, rules).items():
+        properties[name] = value
+        cover(domain, path)
+    description = _description(domain)
+    if description is not None:
+        cover(domain, "description|title[not(../description)]")
+    cover(root, _KEPT_OF_A_DISK)
+    for each in data_disks:
+        cover(each.element, _KEPT_OF_A_DISK)
+
+    # The losses that have a wording of their own.
+    dropped = []
+    for text, path in _DROPPED.items():
+        if domain.xpath(path):
+            cover(domain, path, whole=True)
+            dropped.append(text)
     for each in data_disks:
         if (bus := text_of(each.element, "target/@bus")) != each.bus:
             dropped.append(f"the bus {bus} of the disk {_name(each.element)}, which becomes a volume on {each.bus}")
-    for disk in (each for each in others if each.xpath(_UNCOPYABLE)):
-        covered.add((disk, None))
+    for disk in uncopyable:
+        cover(disk, ".", whole=True)
         dropped.append(f"the disk {_name(disk)}, which is not a local file or device, or is encrypted by libvirt")
-    counts = Counter(_uncovered(domain, covered, ""))
-    dropped += [text if count == 1 else f"{text} ({count} times)" for text, count in counts.items()]
-    properties = {name: value for name, (value, _) in kept.items()}
-    return Account(root, data_disks, properties, description if has_description else None, tuple(dropped))
+
+    # The rest is named by its XML, so that an element that no rule knows is never lost in silence.
+    for text, count in Counter(_uncovered(domain, covered, "")).items():
+        dropped.append(text if count == 1 else f"{text} ({count} times)")
+    return Account(root, data_disks, properties, description, tuple(dropped))
+
+
+def _description(domain: Element) -> str | None:
+    """Return the domain's description or title, if a server can have it."""
+    text = text_of(domain, "description") or text_of(domain, "title")
+    return text if 0 < len(text) <= _MAX_DESCRIPTION and text.isprintable() else None
 
 
 def text_of(element: Element, path: str) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 import uuid
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Protocol
@@ -65,6 +65,47 @@ class DomainDocument:
 @lru_cache(maxsize=1024)
 def read_domain(xml: str) -> DomainDocument:
     """Parse and validate a domain as ``virDomainDefineXML`` does. Raises ``Refused``."""
+    root = _domain_element(xml)
+    name = child_text(root, "name")
+    if name is None:
+        raise Refused("missing domain name information")
+    if "/" in name or name in {".", ".."}:
+        raise Refused(f"XML error: name {name} cannot contain '/'")
+    if child_text(root, "os/type") is None:
+        raise Refused("XML error: an os <type> must be specified")
+    memory_text = child_text(root, "memory") or ""
+    if not _is_positive_number(memory_text):
+        raise Refused("XML error: Memory size must be specified via <memory> or in the <numa> configuration")
+    vcpus = child_text(root, "vcpu") or "1"
+    if not _is_positive_number(vcpus):
+        raise Refused(f"XML error: Invalid value for element 'vcpu': '{vcpus}'.")
+    for problem in unsupported(root):
+        raise Refused(f"unsupported configuration: {problem}")
+
+    pci = tuple(pci_use(device) for device in _devices(root) if is_pci(device))
+    mdev_addresses = root.findall("devices/hostdev[@type='mdev']/source/address")
+    mdevs = tuple(address.get("uuid", "").lower() for address in mdev_addresses)
+    _refuse_duplicates(root, [use.address for use in pci], mdevs)
+
+    boot_files = [child_text(root, "os/kernel"), child_text(root, "os/initrd")]
+    return DomainDocument(
+        name=name,
+        uuid=_uuid(child_text(root, "uuid")),
+        memory_kib=int(memory_text),
+        vcpus=int(vcpus),
+        pci=pci,
+        mdevs=mdevs,
+        networks=_attribute_values(root, "devices/interface/source", "network"),
+        bridges=_attribute_values(root, "devices/interface/source", "bridge"),
+        files=_attribute_values(root, "devices/disk/source", "file"),
+        boot_files=tuple(file for file in boot_files if file),
+        host_cpus=_union_of_sets(root, "cpuset", "vcpu", "cputune/vcpupin", "cputune/emulatorpin"),
+        host_nodes=_union_of_sets(root, "nodeset", "numatune/memory", "numatune/memnode"),
+        host_backed=tuple(path for device in root.findall("devices/interface") if (path := backing_path(device))),
+    )
+
+
+def _domain_element(xml: str) -> Element:
     try:
         root = parse_xml(xml)
     except ValueError as error:
@@ -76,49 +117,25 @@ def read_domain(xml: str) -> DomainDocument:
         raise Refused("XML error: Missing required attribute 'type' in element 'domain'")
     if kind not in DOMAIN_TYPES:
         raise Refused(f"unsupported configuration: could not find capabilities for domaintype={kind}")
-    name = child_text(root, "name")
-    if name is None:
-        raise Refused("missing domain name information")
-    if "/" in name or name in {".", ".."}:
-        raise Refused(f"XML error: name {name} cannot contain '/'")
-    if child_text(root, "os/type") is None:
-        raise Refused("XML error: an os <type> must be specified")
-    memory_text = child_text(root, "memory")
-    if memory_text is None or not memory_text.isascii() or not memory_text.isdecimal() or int(memory_text) == 0:
-        raise Refused("XML error: Memory size must be specified via <memory> or in the <numa> configuration")
-    vcpus = child_text(root, "vcpu") or "1"
-    if not vcpus.isascii() or not vcpus.isdecimal() or int(vcpus) == 0:
-        raise Refused(f"XML error: Invalid value for element 'vcpu': '{vcpus}'.")
-    for problem in unsupported(root):
-        raise Refused(f"unsupported configuration: {problem}")
-    pci = tuple(pci_use(device) for device in _devices(root) if is_pci(device))
-    addresses = [use.address for use in pci]
-    mdevs = tuple(
-        str(address.get("uuid", "")).lower() for address in root.findall("devices/hostdev[@type='mdev']/source/address")
-    )
-    if len(set(addresses)) < len(addresses) or len(set(mdevs)) < len(mdevs):
-        raise Refused("XML error: Hostdev already exists in the domain configuration")
+    return root
+
+
+def _refuse_duplicates(root: Element, pci_addresses: Sequence[str], mdevs: Sequence[str]) -> None:
+    for hostdevs in pci_addresses, mdevs:
+        if len(set(hostdevs)) < len(hostdevs):
+            raise Refused("XML error: Hostdev already exists in the domain configuration")
     targets = [target.get("dev") for target in root.findall("devices/disk/target")]
-    if repeated := [target for target in targets if targets.count(target) > 1]:
-        raise Refused(f"XML error: target '{repeated[0]}' duplicated for disk sources")
-    sources = root.findall("devices/interface/source")
-    files = [source.get("file") for source in root.findall("devices/disk/source")]
-    boot_files = [child_text(root, "os/kernel"), child_text(root, "os/initrd")]
-    return DomainDocument(
-        name=name,
-        uuid=_uuid(child_text(root, "uuid")),
-        memory_kib=int(memory_text),
-        vcpus=int(vcpus),
-        pci=pci,
-        mdevs=mdevs,
-        networks=tuple(str(source.get("network")) for source in sources if source.get("network")),
-        bridges=tuple(str(source.get("bridge")) for source in sources if source.get("bridge")),
-        files=tuple(str(file) for file in files if file),
-        boot_files=tuple(file for file in boot_files if file),
-        host_cpus=_union_of_sets(root, "cpuset", "vcpu", "cputune/vcpupin", "cputune/emulatorpin"),
-        host_nodes=_union_of_sets(root, "nodeset", "numatune/memory", "numatune/memnode"),
-        host_backed=tuple(path for device in root.findall("devices/interface") if (path := backing_path(device))),
-    )
+    for target in targets:
+        if targets.count(target) > 1:
+            raise Refused(f"XML error: target '{target}' duplicated for disk sources")
+
+
+def _is_positive_number(text: str) -> bool:
+    return text.isascii() and text.isdecimal() and int(text) > 0
+
+
+def _attribute_values(root: Element, path: str, attribute: str) -> tuple[str, ...]:
+    return tuple(value for element in root.findall(path) if (value := element.get(attribute)))
 
 
 def _uuid(text: str | None) -> str:

@@ -7,7 +7,7 @@ import logging
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from jetbridge.compute import guest_warnings
+from jetbridge.compute import guest_warnings, store
 from jetbridge.compute.devices.pci.used import device_use
 from jetbridge.compute.holders import RUNNING, Holders, holders_of
 from jetbridge.compute.host import AgentHost, log_fields
@@ -61,13 +61,8 @@ def mark_held_devices(host: AgentHost, node_id: int, *, starting: bool = False) 
             logger.info("Device %s of host %s is no longer held by another guest", device.identity, host.name)
     if not marked and any(device.owned for device in devices):
         missing = _missing(host, node_id, devices, holders, domains)
-        if not missing or _generation(host, node_id) == generation:  # else a release may have ended meanwhile
+        if not missing or store.node(host).generation == generation:  # else a release may have ended meanwhile
             _warn_of_missing(host, missing)
-
-
-def _generation(host: AgentHost, node_id: int) -> int:
-    with host.database.read() as conn:
-        return compute_nodes.get(conn, node_id).generation
 
 
 def changed_conditions(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:

@@ -141,30 +141,46 @@ def plan_update(
     """Return the changes that an inventory implies. ``known`` are the host's health records before it."""
     restored = evidence is not None
     reports, offered = survey.reports, {*survey.allowed, *survey.accelerators}
+    # A guest may have used these functions after the backup, so the database has no record of it.
     history_lost = offered if restored else _unseen_after_restore(conn, offered, reports, known)
     if not (restored or history_lost or host.settings.pci_cleaner or used_devices.of_node(conn, node_id)):
         return Update()
+
     functions = Functions.read(conn, node_id)
-    uses, assigned = functions.uses, functions.assigned()
-    free = {
-        each: suspected_use(reports[each]) for each in sorted(offered) if not functions.disturbed_by(each, assigned)
-    }
-    replaced = {address for address in uses.keys() & free.keys() if not uses[address].describes(free[address])}
-    # Without a serial number, a used card that was renumbered cannot be told from the others of its model.
-    new = [use for address, use in free.items() if address not in known or address in replaced]
-    missing = [use for address, use in uses.items() if address in replaced or address not in reports]
-    renumbered = [use for use in missing if use.released and use.serial is None and any(map(use.describes, new))]
-    possibly_used = [
-        use
-        for address, use in free.items()
-        if (address in history_lost and _needs_cleaning(host, survey, address))
-        or any(each.describes(use) for each in renumbered)
-    ]
-    absent = _absent_functions(host, conn, node_id, functions, reports) if restored else []
-    save = [*absent, *possibly_used, *_unrecorded_accelerators(host, conn, functions, reports)]
+    assigned = functions.assigned()
+    free = {}  # by address: the record that the function gets if it may have been used
+    for address in sorted(offered):
+        if not functions.disturbed_by(address, assigned):
+            free[address] = suspected_use(reports[address])
+    replaced, renumbered = _outdated_records(functions.uses, free, reports, known)
+
+    save = []
+    if restored:
+        save += _absent_functions(host, conn, node_id, functions, reports)
+    for address, use in free.items():
+        has_unknown_past = address in history_lost and _needs_cleaning(host, survey, address)
+        # Without a serial number, a used card that was renumbered cannot be told from the others of its model.
+        may_be_renumbered = any(each.describes(use) for each in renumbered)
+        if has_unknown_past or may_be_renumbered:
+            save.append(use)
+    save += _unrecorded_accelerators(host, conn, functions, reports)
     if evidence is not None:
         save += _assigned_at_restore(host, conn, functions, survey, evidence)
-    return Update(save, {*replaced, *(use.address for use in renumbered)}, restored)
+    return Update(save, drop=replaced | {use.address for use in renumbered}, restored=restored)
+
+
+def _outdated_records(
+    uses: Mapping[str, Use], free: Mapping[str, Use], reports: Reports, known: Records
+) -> tuple[set[str], list[Use]]:
+    """Return the recorded addresses that now have another card, and the records of cards that may have a new address."""
+    replaced = {address for address in uses.keys() & free.keys() if not uses[address].describes(free[address])}
+    appeared = [use for address, use in free.items() if address not in known or address in replaced]
+    renumbered = []
+    for address, use in uses.items():
+        has_left = address in replaced or address not in reports
+        if has_left and use.released and use.serial is None and any(use.describes(each) for each in appeared):
+            renumbered.append(use)
+    return replaced, renumbered
 
 
 def _assigned_at_restore(
@@ -179,10 +195,9 @@ def _assigned_at_restore(
     }
 
     def class_of(address: str) -> str | None:
-        device = functions.devices.get(address)
-        return (
-            device.extra_info.get("class") if device else reports[address].get("class") if address in reports else None
-        )
+        if device := functions.devices.get(address):
+            return device.extra_info.get("class")
+        return reports[address].get("class") if address in reports else None
 
     cleaner = host.settings.pci_cleaner is not None
     suspects = list(changed_hands(list(records.values()), class_of, evidence, cleaner=cleaner))
