@@ -1,4 +1,4 @@
-"""Generates the reference pages from the code. Run it with `make reference`."""
+"""Generates the reference pages and the console's types from the code. Run it with `make reference`."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import json
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import datetime
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -26,6 +27,7 @@ from jetbridge.policy.rules import RULES
 from jetbridge.sentences import Sentence
 from jetbridge.sentences.sentence import WORDS
 from jetbridge.sentences.wording import REMEDIES
+from scripts import console_types
 
 FOLDER = Path(__file__).parents[1] / "docs" / "reference"
 ROUTE_SECTIONS = ("Servers", "Reservations", "Hosts", "Network", "Users", "Backups", "Console")
@@ -205,14 +207,20 @@ def route_row(method: str, path: str, operation: dict[str, Any], schemas: dict[s
     )
 
 
+@cache
+def openapi_document() -> dict[str, Any]:
+    return unserved_app().openapi()
+
+
 def api_routes() -> Iterator[str]:
     yield "# API routes"
     yield (
         f"These routes are under `{PREFIX}`. The service describes them in `/openapi.json`, with the types and limits"
-        " of their input. In `/servers/{key}`, the key is an ID or a name. The [API page](api.md) has the additions"
+        " of their input and the fields of their results."
+        " In `/servers/{key}`, the key is an ID or a name. The [API page](api.md) has the additions"
         " to OpenStack's APIs, and [Policy rules](policy.md) the default of each rule."
     )
-    document = unserved_app().openapi()
+    document = openapi_document()
     sections: dict[str, list[tuple[str, ...]]] = {title: [] for title in (*ROUTE_SECTIONS, "Other routes")}
     for path, operations in sorted(document["paths"].items()):
         if path.startswith(PREFIX):
@@ -244,3 +252,4 @@ def render(page: str) -> str:
 if __name__ == "__main__":
     for page in PAGES:
         (FOLDER / page).write_text(render(page))
+    console_types.FILE.write_text(console_types.render(openapi_document()))

@@ -41,7 +41,7 @@ const THEME = "jetbridge.theme";
 
 const main = h("main", { tabindex: -1 });
 const navigation = h("nav", { "aria-label": "Main" });
-const config = get("/ui/config.json");
+const config = /** @type {Promise<{auth_strategy: string}>} */ (get("/ui/config.json"));
 let visit = new AbortController();
 let signedIn = new AbortController();
 let shownPath = "";

@@ -8,13 +8,13 @@ import { message } from "./forms.js";
 import { messageOf } from "./live.js";
 import { button, code, hint } from "./ui.js";
 
-/** @returns {Promise<ClientSetup>} */
+/** @returns {Promise<ClientDownload>} */
 export const loadClient = () => get(`${CONSOLE}/client`);
 
 /** @param {Child} purpose @param {string[]} commands */
 export const step = (purpose, ...commands) => h("div", "field", hint(purpose), code(commands.join("\n")));
 
-/** @param {ClientSetup} client */
+/** @param {ClientDownload} client */
 export function clientSteps({ url, fingerprint, auth_strategy }) {
   const base = (url || location.origin).replace(/\/$/, "");
   const address = quoted(base);

@@ -22,13 +22,13 @@ const KINDS = { pci: "Passthrough", port: "SR-IOV port", vgpu: "vGPU", accelerat
 /** @param {string} kind */
 export const kindName = (kind) => KINDS[kind] ?? kind;
 
-/** @param {Counted} counted */
+/** @param {ModelCount} counted */
 export const total = (counted) => sum(Object.values(counted.states));
 
-/** @param {Counted[]} all */
+/** @param {ModelCount[]} all */
 export const statesOf = (...all) => STATES.filter((state) => all.some((each) => each.states[state]));
 
-/** One cell for each device, or a proportional bar for many. @param {Counted} counted */
+/** One cell for each device, or a proportional bar for many. @param {ModelCount} counted */
 export function gauge(counted) {
   const label = statesOf(counted)
     .map((state) => `${counted.states[state]} ${state}`)
@@ -41,7 +41,7 @@ export function gauge(counted) {
   return h("span", { class: "gauge", role: "img", "aria-label": label, title: label }, cells);
 }
 
-/** @param {Counted[]} all */
+/** @param {ModelCount[]} all */
 export const legend = (all) =>
   h(
     "div",
@@ -56,7 +56,7 @@ export function deviceBadge(device) {
   return badge(total(device) > 1 ? `${device.states.free} of ${total(device)} free` : words(state), TONES[state]);
 }
 
-/** @param {Host} host */
+/** @param {FleetHost} host */
 export const hostBadge = ({ state }) =>
   badge(words(state), state === "up" ? "good" : state === "down" ? "bad" : "quiet");
 

@@ -6,8 +6,6 @@ import { changeButton, deleteButton, field, form } from "./forms.js";
 import { live, messageOf, refreshAll } from "./live.js";
 import { badge, button, card, empty, hint, toast } from "./ui.js";
 
-/** @typedef {{available: boolean, address: string | null, enabled: boolean, unconfirmed: string | null}} Email */
-
 const EMAIL = `${OURS}/email`;
 const load = () => get(EMAIL);
 const never = () => 0;
@@ -16,7 +14,7 @@ const never = () => 0;
 export const emailCard = (signal) =>
   can("jetbridge:email:update") && card("Notices by e-mail", live(signal, load, render, never));
 
-/** @param {{email: Email}} data */
+/** @param {EmailResult} data */
 function render({ email }) {
   const { available, address, unconfirmed } = email;
   if (!available)

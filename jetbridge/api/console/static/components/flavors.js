@@ -20,7 +20,7 @@ export const isPreemptible = (server) => isSet(server, "jetbridge:preemptible");
 
 const CREATE = "os_compute_api:servers:create";
 
-/** @returns {Promise<Capacity[]>} */
+/** @returns {Promise<FlavorCapacity[]>} */
 export const loadCapacity = async () => (await get(`${OURS}/capacity`)).flavors;
 
 export const launchButton = () =>
@@ -32,11 +32,11 @@ export const deviceList = (devices) =>
     .map(([name, count]) => `${count} × ${name}`)
     .join(", ");
 
-/** @param {Capacity} flavor */
+/** @param {FlavorCapacity} flavor */
 export const flavorSummary = (flavor) =>
   [deviceList(flavor.models), counted(flavor.vcpus, "vCPU"), size(flavor.memory_mb)].filter(Boolean).join(" · ");
 
-/** Says what can stop a server of this flavor. @param {Capacity} flavor */
+/** Says what can stop a server of this flavor. @param {FlavorCapacity} flavor */
 export const flavorLimits = ({ time_limit_seconds, idle_limit_seconds, preemptible }) =>
   [
     time_limit_seconds && `Stops after ${duration(time_limit_seconds)}`,
@@ -46,7 +46,7 @@ export const flavorLimits = ({ time_limit_seconds, idle_limit_seconds, preemptib
     .filter(Boolean)
     .join(" · ");
 
-/** @param {Capacity} flavor */
+/** @param {FlavorCapacity} flavor */
 export const fitBadge = ({ fits, limited_by, waits }) =>
   fits
     ? badge(`${fits.toLocaleString("en")} more${limited_by === "quota" ? " in quota" : ""}`, "good")
@@ -60,7 +60,7 @@ export function noFlavors() {
   );
 }
 
-/** The sentence needs a dry run, so it is loaded when the user asks. @param {Capacity} flavor */
+/** The sentence needs a dry run, so it is loaded when the user asks. @param {FlavorCapacity} flavor */
 function whyNot({ id, reason }) {
   const first = h("div", "");
   const element = h("details", "hint", h("summary", "", "Why not?"), first, reason);
@@ -76,7 +76,7 @@ function whyNot({ id, reason }) {
 
 /** @param {AbortSignal} signal */
 export function capacityCard(signal) {
-  /** @param {Capacity} flavor */
+  /** @param {FlavorCapacity} flavor */
   const row = (flavor) =>
     h(
       "li",

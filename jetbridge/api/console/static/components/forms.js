@@ -37,7 +37,7 @@ export function shownFor(control, value, fields) {
   return update();
 }
 
-/** @param {Named[]} items */
+/** @param {{id: string, name: string | null}[]} items */
 export const byId = (items) => items.map((each) => [each.id, each.name || each.id]);
 
 /** @param {HTMLFormElement} element */

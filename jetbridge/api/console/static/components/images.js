@@ -9,7 +9,7 @@ import { button, toast } from "./ui.js";
 
 export const IMAGES = "/image/v2/images";
 
-/** The images that can boot, also those of an external Glance. @returns {Promise<(Named & {builtin: boolean, iso: boolean, hidden: boolean})[]>} */
+/** The images that can boot, also those of an external Glance. */
 export const loadImages = async () => (await get(`${CONSOLE}/images`)).images;
 
 /** The API checks the content against this format. @param {File} file */

@@ -7,18 +7,16 @@ import { live, messageOf, refreshAll } from "./live.js";
 import { happened } from "./sentences.js";
 import { button, link, toast, withCommands } from "./ui.js";
 
-/** @typedef {{id: number, level: string, title: string, path: string, sentence: Sentence, created_at: string, current: boolean}} Notice */
-
 const NOTICES = `${OURS}/notices`;
 const SHOWN = 3;
 
-/** @param {Record<string, unknown>} query @returns {Promise<Notice[]>} */
+/** @param {Record<string, unknown>} query @returns {Promise<NoticeView[]>} */
 export const loadNotices = async (query) => (await get(NOTICES, query)).notices;
 
-/** The title, as a link to the page of the notice's subject. @param {Notice} notice */
+/** The title, as a link to the page of the notice's subject. @param {NoticeView} notice */
 export const noticeLink = ({ title, path }) => h("a", { href: path }, title);
 
-/** The sentence, and its advice while that applies. @param {Notice} notice */
+/** The sentence, and its advice while that applies. @param {NoticeView} notice */
 export const noticeText = ({ sentence, current }) => [
   happened(sentence).map((part) => (typeof part === "string" ? withCommands(part) : part)),
   current && sentence.advice && ` ${sentence.advice}`,
@@ -34,7 +32,7 @@ export function noticeBar(signal) {
   );
 }
 
-/** @param {Notice[]} notices */
+/** @param {NoticeView[]} notices */
 function noticeList(notices) {
   if (!notices.length) return null;
   const more = notices.length - SHOWN;
@@ -46,7 +44,7 @@ function noticeList(notices) {
   );
 }
 
-/** @param {Notice} notice */
+/** @param {NoticeView} notice */
 function noticeItem(notice) {
   const tone = notice.level === "info" ? "good" : "warn";
   return h(
@@ -58,7 +56,7 @@ function noticeItem(notice) {
   );
 }
 
-/** @param {string} label @param {Notice[]} notices */
+/** @param {string} label @param {NoticeView[]} notices */
 function dismissButton(label, notices) {
   const dismiss = () =>
     send("POST", `${NOTICES}/dismiss`, { ids: notices.map((each) => each.id) }).then(refreshAll, (error) =>

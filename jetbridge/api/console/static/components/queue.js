@@ -7,13 +7,13 @@ import { deleteButton } from "./forms.js";
 import { explained } from "./sentences.js";
 import { notice } from "./ui.js";
 
-/** @returns {Promise<Waiting[]>} */
+/** @returns {Promise<QueueEntryView[]>} */
 export const loadQueue = async () => (can("jetbridge:queue:list") ? (await get(`${OURS}/queue`)).queue : []);
 
-/** @param {Waiting} entry */
+/** @param {QueueEntryView} entry */
 export const reasonOf = ({ reason }) => reason.charAt(0).toUpperCase() + reason.slice(1).replace(/\.?$/, ".");
 
-/** @param {Waiting} entry */
+/** @param {QueueEntryView} entry */
 export function cancelButton({ server_id, server_name, action, state, cancellable }) {
   const effect =
     action === "create"
@@ -27,13 +27,13 @@ export function cancelButton({ server_id, server_name, action, state, cancellabl
   );
 }
 
-/** Returns whether a start is copying this server to another host. @param {Server} server @param {Copy} extras */
+/** Returns whether a start is copying this server to another host. @param {Server} server @param {ServerExtras} extras */
 export function isMoving(server, { copy }) {
   const isStarting = server["jetbridge:footprint"] && server["OS-EXT-STS:task_state"] === "powering-on";
   return Boolean(isStarting) && (copy === "waiting" || copy === "running");
 }
 
-/** @param {Copy} copy @param {boolean} mayCancel */
+/** @param {ServerExtras} copy @param {boolean} mayCancel */
 export const copyNotice = ({ id, name, copy, progress }, mayCancel) =>
   notice(
     "info",
@@ -50,7 +50,7 @@ export const copyNotice = ({ id, name, copy, progress }, mayCancel) =>
       ),
   );
 
-/** @param {Waiting} entry */
+/** @param {QueueEntryView} entry */
 export function waitingNotice(entry, mayCancel = true) {
   const { sentence, preempted, position, expected_start, expires_at } = entry;
   const title = `${preempted ? "This server was preempted and waits" : "This server waits"} for devices, at position ${position}`;

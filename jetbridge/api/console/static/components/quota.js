@@ -22,16 +22,16 @@ const NAMES = {
   port: "Ports",
 };
 
-/** @param {Quota} quota */
+/** @param {QuotaView} quota */
 export const resourceName = ({ resource, aliases }) =>
   aliases.length ? [aliases.join(", "), hint(resource)] : (NAMES[resource] ?? resource);
 
-/** @param {Quota} quota @param {number} value */
+/** @param {QuotaView} quota @param {number} value */
 export const amount = ({ unit }, value) => (unit ? size(value) : decimal(value));
 
 /** Shows nothing for a project without limits. @param {AbortSignal} signal */
 export function quotaCard(signal) {
-  /** @param {{quotas: Quota[]}} data */
+  /** @param {QuotaList} data */
   function render({ quotas }) {
     const rows = quotas.flatMap((quota) => {
       const { limit, used } = quota;

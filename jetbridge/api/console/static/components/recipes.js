@@ -8,7 +8,7 @@ import { hint, withCommands } from "./ui.js";
 export const [RECIPES_KEY, LICENCE_KEY] = ["jetbridge:recipes", "jetbridge:accept_licence"];
 const [RECIPE, LICENCE] = ["recipe:", "licence:"];
 
-/** @returns {Promise<Recipe[]>} */
+/** @returns {Promise<OfferedRecipe[]>} */
 export const loadRecipes = async () => (await get(`${OURS}/recipes`)).recipes;
 
 /** @param {string | undefined} value a property that holds a list */
@@ -17,7 +17,7 @@ const listed = (value) => (value ?? "").split(",").map((each) => each.trim());
 /**
  * Returns a box for each recipe, and one for its licence. `forNewServer` applies the defaults of a new server, whose
  * form is then sent only with the licence or without its recipe.
- * @param {Recipe[]} recipes @param {Record<string, string>} properties those of an existing server
+ * @param {OfferedRecipe[]} recipes @param {Record<string, string>} properties those of an existing server
  */
 export function recipeFields(recipes, properties = {}) {
   /** @type {string[] | undefined} */
@@ -59,7 +59,7 @@ export function recipeFields(recipes, properties = {}) {
   return Object.assign(h("fieldset", "field", h("legend", "", "Software"), boxes), { forNewServer });
 }
 
-/** @param {Licence} licence @param {string[]} accepted */
+/** @param {LicenceView} licence @param {string[]} accepted */
 const licenceBox = ({ name, title, url }, accepted) =>
   checkbox(
     LICENCE + name,

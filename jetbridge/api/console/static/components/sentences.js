@@ -5,7 +5,7 @@ import { h } from "../lib/dom.js";
 import { clock } from "../lib/format.js";
 import { notice, withCommands } from "./ui.js";
 
-/** What happened, with times in the reader's zone. @param {Sentence} sentence */
+/** What happened, with times in the reader's zone. @param {SentenceView} sentence */
 export const happened = ({ parts }) => parts.map((part) => (typeof part === "string" ? part : clock(part.time)));
 
 /** It is folded for members. @param {Child[]} lines */
@@ -20,7 +20,7 @@ export const detail = (lines) =>
 
 /**
  * A notice that begins with the sentence. Without one, it has the title and shows the details at once.
- * @param {Tone} tone @param {Sentence | null | undefined} sentence @param {string} title @param {Child[]} details
+ * @param {Tone} tone @param {SentenceView | null | undefined} sentence @param {string} title @param {Child[]} details
  * @param {Child[]} more further lines and controls, which are always visible
  */
 export function explained(tone, sentence, title, details, ...more) {

@@ -13,12 +13,12 @@ export class ApiError extends Error {
     super(message);
     this.details = details;
     this.status = status;
-    /** @type {Sentence | undefined} */
+    /** @type {SentenceView | undefined} */
     this.sentence = details.sentence ?? details["jetbridge:sentence"];
   }
 }
 
-/** @type {Session} */
+/** @type {SessionView} */
 export const session = {
   user: "",
   user_id: "",
@@ -28,7 +28,7 @@ export const session = {
   roles: [],
   rules: [],
   version: "",
-  embedded: {},
+  embedded: { images: false, networks: false, routed: false, volumes: false, users: false },
 };
 
 /** Whether the policy grants a rule. This only hides controls: the API checks every request. @param {string} rule */
@@ -75,7 +75,12 @@ async function request(method, path, body, more) {
   throw refusal(response.status, await response.text());
 }
 
-/** @param {string} method @param {string} path @param {unknown} [body] @param {Record<string, string>} [headers] */
+/**
+ * @template {string} Method
+ * @template {string} Path
+ * @param {Method} method @param {Path} path @param {unknown} [body] @param {Record<string, string>} [headers]
+ * @returns {Promise<ResultOf<Method, Path>>}
+ */
 export async function send(method, path, body, headers) {
   return JSON.parse((await (await request(method, path, body, headers)).text()) || "{}");
 }
@@ -86,12 +91,22 @@ export function search(values) {
   return pairs.length ? `?${new URLSearchParams(pairs)}` : "";
 }
 
-/** @param {string} path @param {Record<string, unknown>} query */
-export const get = (path, query = {}) => send("GET", path + search(query));
+/**
+ * @template {string} Path
+ * @param {Path} path @param {Record<string, unknown>} query
+ */
+export const get = (path, query = {}) => send("GET", /** @type {Path} */ (path + search(query)));
 
-/** Joins a base path and segments, which are escaped. @param {string} base @param {string[]} segments */
-export const url = (base, ...segments) =>
-  [base, ...segments.map((each) => encodeURIComponent(each).replaceAll("%3A", ":"))].join("/");
+/**
+ * Joins a base path and segments, which are escaped.
+ * @template {string} Base
+ * @template {string[]} Segments
+ * @param {Base} base @param {Segments} segments
+ */
+export function url(base, ...segments) {
+  const escaped = segments.map((each) => encodeURIComponent(each).replaceAll("%3A", ":"));
+  return /** @type {RouteOf<Base, Segments>} */ ([base, ...escaped].join("/"));
+}
 
 /** @param {Record<string, string>} form */
 export async function signIn({ user, password, project, domain, project_domain }) {

@@ -132,7 +132,7 @@ function properties(host, device) {
   });
 }
 
-/** @param {Holding[]} holdings */
+/** @param {NamedHolding[]} holdings */
 function history(holdings) {
   if (!holdings.length) return empty("No server has held this device yet", link("Launch a server", ["launch"]));
   return table(

@@ -6,8 +6,6 @@ import { toast } from "../components/ui.js";
 import { COMPUTE, CONSOLE, get, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 
-/** @typedef {{label: string, key: string, value: string, counted: boolean}} Choice */
-
 export const FLAVORS = `${COMPUTE}/flavors`;
 
 /** @param {Record<string, string>} specs */
@@ -31,7 +29,7 @@ export const createFlavor = () =>
     (error) => toast(messageOf(error)),
   );
 
-/** @param {Choice[]} devices */
+/** @param {DeviceChoice[]} devices */
 function fields(devices) {
   const device = select("device", [...devices.map((each, at) => [String(at), each.label]), ["none", "No device"]]);
   const count = number("count", 1);
@@ -67,7 +65,7 @@ function fields(devices) {
   ];
 }
 
-/** @param {Record<string, string>} values @param {Choice[]} devices */
+/** @param {Record<string, string>} values @param {DeviceChoice[]} devices */
 async function create(values, devices) {
   const device = devices[Number(values.device)];
   const extra_specs = {

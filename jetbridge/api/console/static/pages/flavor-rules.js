@@ -6,8 +6,6 @@ import { hint, table, withCommands } from "../components/ui.js";
 import { OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 
-/** @typedef {Named & {project: string, rules: Record<string, string | null>, at_deadline: string | null, notes: string[]}} RuledServer */
-
 const RULES = [
   {
     name: "wait",
@@ -50,7 +48,7 @@ export function rulesButton({ id, name, extra_specs }) {
   );
 }
 
-/** @param {RuledServer[]} servers */
+/** @param {ServerRules[]} servers */
 function preview(servers) {
   const rows = servers.map(({ name, project, rules, at_deadline, notes }) => [
     [h("strong", "", name), hint(project)],

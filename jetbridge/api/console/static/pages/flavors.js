@@ -15,7 +15,7 @@ import { rulesButton } from "./flavor-rules.js";
 
 const PROPOSALS = `${OURS}/flavor-proposals`;
 
-/** @returns {Promise<[{flavors: Flavor[]}, Capacity[], {flavors: Flavor[]}]>} */
+/** @returns {Promise<[{flavors: Flavor[]}, FlavorCapacity[], FlavorProposals]>} */
 const load = () =>
   Promise.all([
     get(`${COMPUTE}/flavors/detail`, { is_public: "None", sort_key: "name" }),
@@ -63,7 +63,7 @@ function render([{ flavors }, capacity, proposed]) {
   ];
 }
 
-/** @param {Flavor[]} flavors */
+/** @param {ProposedFlavor[]} flavors */
 function proposals(flavors) {
   const fields = () =>
     flavors.map(({ name, vcpus, ram, disk }) =>

@@ -36,7 +36,7 @@ export default function fleetPage({ query, signal }) {
   const hosts = live(
     signal,
     () => get(`${CONSOLE}/fleet`, Object.fromEntries(current().query)),
-    (/** @type {Fleet} */ fleet) => {
+    (/** @type {FleetOverview} */ fleet) => {
       const names = [...new Set(fleet.models.map((each) => each.model))];
       if (model.length !== names.length + 1)
         fill(model, options([["", "Any model"], ...names.map((name) => [name, name])], current().query.get("model")));
@@ -72,14 +72,14 @@ export default function fleetPage({ query, signal }) {
   ];
 }
 
-/** @param {Fleet} fleet */
+/** @param {FleetOverview} fleet */
 function lowSpace({ space }) {
   const low = space.file_systems.filter((each) => each.low);
   const lines = low.map((each) => `${each.host ?? each.use}: ${each.text}`);
   return low.length > 0 && notice("bad", "A disk is nearly full", ...lines);
 }
 
-/** @param {Fleet} fleet */
+/** @param {FleetOverview} fleet */
 function totals({ models, host_states: hosts, servers }) {
   const count = (/** @type {DeviceState} */ state) => sum(models.map((each) => each.states[state]));
   const all = sum(models.map(total));
@@ -102,7 +102,7 @@ function totals({ models, host_states: hosts, servers }) {
   ];
 }
 
-/** @param {Counted[]} models */
+/** @param {ModelCount[]} models */
 function modelList(models) {
   if (!models.length)
     return empty(
@@ -134,7 +134,7 @@ function modelList(models) {
   );
 }
 
-/** @param {Fleet} fleet */
+/** @param {FleetOverview} fleet */
 function hostTable({ hosts, matching, host_states }) {
   if (!sum(Object.values(host_states)))
     return empty(

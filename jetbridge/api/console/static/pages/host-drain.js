@@ -7,9 +7,8 @@ import { get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { counted, time, words } from "../lib/format.js";
 
-/** @typedef {{id: string, name: string, flavor?: string, kind?: string, size?: number, destination: string | null, restarts?: boolean, is_starting?: boolean, reason: string | null}} Move */
-/** @typedef {Move & {state: string, progress: number | null}} Progress */
-/** @typedef {{running: boolean, cancelled: boolean, started_at: string, servers: Progress[], volumes: Progress[]}} Drain */
+/** @typedef {(PlannedServerMove | PlannedVolumeMove) & Partial<PlannedServerMove & PlannedVolumeMove>} Move */
+/** @typedef {Move & (ServerMove | VolumeMove)} Progress */
 
 /** @type {Record<string, Tone>} */
 const TONES = { moving: "info", confirming: "info", moved: "good", failed: "bad", blocked: "warn" };
@@ -32,7 +31,7 @@ export default function drainPage({ params: [host], signal }) {
     );
   }
 
-  /** @param {Drain} drain */
+  /** @param {DrainView} drain */
   function progress({ running, cancelled, started_at, servers, volumes }) {
     const rows = [...servers, ...volumes].map((move) => [
       serverLink(move),
@@ -53,7 +52,7 @@ export default function drainPage({ params: [host], signal }) {
     );
   }
 
-  /** @param {{servers: Move[], volumes: Move[]}} planned */
+  /** @param {DrainPlan} planned */
   function plan({ servers, volumes }) {
     if (!servers.length && !volumes.length)
       return card("Plan", empty(`${host} has no servers`, link("Back to the host", ["hosts", host])));
@@ -80,7 +79,7 @@ export default function drainPage({ params: [host], signal }) {
     ];
   }
 
-  /** @returns {Promise<{drain: Drain | null, planned?: {servers: Move[], volumes: Move[]}}>} */
+  /** @returns {Promise<{drain: DrainView | null, planned?: DrainPlan}>} */
   async function load() {
     const { drain } = await get(path);
     return { drain, planned: drain?.running ? undefined : await get(`${path}-plan`) };

@@ -6,14 +6,12 @@ import { get, OURS } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { counted, words } from "../lib/format.js";
 
-/** @typedef {{id: string, gpus: string[], switches: string[], state: string, instance_uuid: string | null}} Partition */
-
 /** @type {Record<string, Tone>} */
 const TONES = { free: "good", assigned: "info", active: "info", blocked: "quiet" };
 
 /** @param {string} host @param {AbortSignal} signal */
 export function partitionCard(host, signal) {
-  /** @param {Partition} partition */
+  /** @param {HostPartition} partition */
   const tile = ({ id, gpus, switches, state, instance_uuid }) =>
     h(
       "div",
@@ -27,7 +25,7 @@ export function partitionCard(host, signal) {
       ),
       hint(mono(gpus.join(" ")), switches.length > 0 && " with the NVSwitches"),
     );
-  /** @param {{partitions: Partition[]}} data */
+  /** @param {PartitionList} data */
   function render({ partitions }) {
     const rows = [...Map.groupBy(partitions, (each) => each.gpus.length)].map(([gpus, alike]) =>
       h("div", "", hint(counted(gpus, "GPU")), h("div", "partitions", alike.map(tile))),

@@ -16,7 +16,6 @@ export function hostLoader(name) {
   /** @type {Partial<Device>[] | undefined} */
   let scanned;
   return async () => {
-    /** @type {Host} */
     const host = await get(url(CONSOLE, "hosts", name));
     // Only the agent knows where vGPU cards and accelerators are. The page does not wait for it.
     if (!scanned && host.state !== "down" && host.devices.some((each) => each.kind !== "pci")) {

@@ -16,13 +16,13 @@ const SEAMS = {
 /** @type {Record<string, string>} */
 const FORMS = { alias: "Flavor", request: "Request", pool: "Pool", device: "Device", xml: "XML" };
 
-/** @param {Hop} hop */
+/** @param {HopView} hop */
 const seam = (hop) => h("span", `seam ${hop.seam.toLowerCase()}`, hop.seam);
 
-/** @param {Hop} hop */
+/** @param {HopView} hop */
 const route = (hop) => `${serviceName(hop.from)} → ${serviceName(hop.to)}`;
 
-/** @param {Journey} journey */
+/** @param {ExplainedJourney} journey */
 export function failureNotice({ failure, hops }) {
   if (!failure) return null;
   const title =
@@ -40,7 +40,7 @@ export function failureNotice({ failure, hops }) {
 
 /**
  * Shows the forms that the device request takes on its way from the flavor to the XML.
- * @param {Journey} journey @param {number} at @param {(index: number) => void} select
+ * @param {ExplainedJourney} journey @param {number} at @param {(index: number) => void} select
  */
 export function forms({ hops }, at, select) {
   const all = hops.flatMap((hop, index) => hop.carried.map((each) => ({ ...each, index })));
@@ -62,7 +62,7 @@ export function forms({ hops }, at, select) {
   return items.length > 1 && h("ol", { class: "forms", "aria-label": "What the request carried" }, items);
 }
 
-/** @param {Journey} journey @param {number} at @param {(index: number) => void} select */
+/** @param {ExplainedJourney} journey @param {number} at @param {(index: number) => void} select */
 export function timeline({ hops }, at, select) {
   const length = Math.max(...hops.map((hop) => hop.at + hop.seconds));
   const percent = (/** @type {number} */ seconds) => `${(100 * seconds) / length}%`;
@@ -105,7 +105,7 @@ export function timeline({ hops }, at, select) {
   );
 }
 
-/** @param {Hop} hop */
+/** @param {HopView} hop */
 export function hopDetails(hop) {
   const attributes = Object.entries(hop.essentials).filter(([name]) => !(name in FORMS));
   return [

@@ -19,7 +19,7 @@ const POLLS_AFTER_END = 3;
 /** @param {Visit} visit */
 export default function journeyPage(visit) {
   async function load() {
-    /** @type {Journey} */
+    /** @type {ExplainedJourney} */
     const journey = await get(url(CONSOLE, "journeys", visit.params[0]), { request: visit.query.get("request") });
     const queue = journey.outcome === "running" ? await loadQueue() : [];
     return { ...journey, waiting: queue.find((each) => each.server_id === journey.server && each.state === "waiting") };
@@ -27,7 +27,7 @@ export default function journeyPage(visit) {
   /** @type {ReturnType<typeof player> | undefined} */
   let replay;
   let pollsLeft = POLLS_AFTER_END;
-  /** @param {Journey & {waiting?: Waiting}} journey */
+  /** @param {ExplainedJourney & {waiting?: QueueEntryView}} journey */
   function render(journey) {
     if (journey.hops.length) replay ??= player(visit, journey);
     return [
@@ -58,7 +58,7 @@ export default function journeyPage(visit) {
   );
 }
 
-/** Returns a function that takes the journey's latest state and gives its view. @param {Visit} visit @param {Journey} journey */
+/** Returns a function that takes the journey's latest state and gives its view. @param {Visit} visit @param {ExplainedJourney} journey */
 function player({ query, signal }, journey) {
   const following = query.has("follow") || (journey.outcome === "running" && !query.has("step"));
   let at = query.has("step")
@@ -84,7 +84,7 @@ function player({ query, signal }, journey) {
   function show(index) {
     at = Math.max(0, Math.min(index, last()));
     const hop = journey.hops[at];
-    const edge = (/** @type {Hop} */ each) => ({ from: serviceOf(each.from), to: serviceOf(each.to) });
+    const edge = (/** @type {HopView} */ each) => ({ from: serviceOf(each.from), to: serviceOf(each.to) });
     const failed = hop.error || at === journey.failure?.hop;
     map.draw(journey.hops.slice(0, at).map(edge), [
       {
@@ -158,7 +158,7 @@ function player({ query, signal }, journey) {
     strip,
     h("div", "journey", stage, details, card("Timeline", rows, hint("Use the ← and → keys to step"))),
   ];
-  return (/** @type {Journey} */ latest) => {
+  return (/** @type {ExplainedJourney} */ latest) => {
     journey = latest;
     show(at);
     return view;

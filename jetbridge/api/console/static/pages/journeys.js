@@ -7,17 +7,17 @@ import { CONSOLE, get } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { elapsed, time, words } from "../lib/format.js";
 
-/** @param {ServerRequest} request */
+/** @param {ServerRequestView} request */
 export const outcomeBadge = ({ outcome }) =>
   badge(words(outcome), outcome === "failed" ? "bad" : outcome === "running" ? "info" : "good");
 
-/** @param {ServerRequest} request */
+/** @param {ServerRequestView} request */
 export const titleOf = (request) => `${words(request.action)} ${request.server_name}`;
 
 /** @param {Visit} visit */
 export default function journeysPage({ query, signal }) {
   const [outcome, offset] = [query.get("outcome") ?? "", Number(query.get("offset"))];
-  /** @param {ServerRequest} each */
+  /** @param {ServerRequestView} each */
   const row = (each) => [
     h("strong", "", link(titleOf(each), ["journeys", each.server], { request: each.request_id })),
     outcomeBadge(each),

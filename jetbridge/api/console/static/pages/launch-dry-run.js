@@ -8,11 +8,6 @@ import { get, OURS } from "../lib/api.js";
 import { fill } from "../lib/dom.js";
 import { VOLUME } from "./launch-storage.js";
 
-/**
- * @typedef {{count: number, fits: boolean, summary: string, sentence: Sentence | null, waits: boolean, max_wait_seconds: number,
- *   placements: {host: string, servers: number}[], findings: Finding[]}} DryRun
- */
-
 const MAX_HOSTS = 8;
 const DECISIVE = "[name=flavor], [name=image], [name=count], [name=wait]";
 
@@ -20,7 +15,6 @@ const DECISIVE = "[name=flavor], [name=image], [name=count], [name=wait]";
 export function dryRun(form, signal) {
   async function load() {
     const { flavor, image, count, wait } = valuesOf(form);
-    /** @type {{dry_run: DryRun}} */
     const { dry_run } = await get(`${OURS}/dry-run`, { flavor, image: !image.startsWith(VOLUME) && image, count });
     const asksToWait = wait ? wait !== "0" : dry_run.waits;
     return { ...dry_run, willWait: !dry_run.fits && dry_run.max_wait_seconds > 0 && asksToWait };
@@ -37,13 +31,13 @@ export function dryRun(form, signal) {
   return result;
 }
 
-/** @param {DryRun} result */
+/** @param {DryRunView} result */
 const fixes = ({ summary, findings }) =>
   findings
     .filter(({ severity }) => severity !== "info")
     .map(({ cause, fix }) => [!summary.includes(cause) && `${cause}. `, `Fix: ${fix}.`]);
 
-/** @param {DryRun} result */
+/** @param {DryRunView} result */
 function fitNotice(result) {
   const { summary, placements } = result;
   const hosts = placements
@@ -53,7 +47,7 @@ function fitNotice(result) {
   return notice("good", summary, hosts.length > 0 && `On ${hosts.join(", ")}${others}.`, ...fixes(result));
 }
 
-/** @param {DryRun} result @param {boolean} willWait */
+/** @param {DryRunView} result @param {boolean} willWait */
 function shortageNotice(result, willWait) {
   const { sentence, summary } = result;
   const details = [sentence && summary, ...fixes(result)];

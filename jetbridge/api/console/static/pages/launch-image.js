@@ -4,15 +4,11 @@ import { field, select } from "../components/forms.js";
 import { hint, notice, withCommands } from "../components/ui.js";
 import { fill, h } from "../lib/dom.js";
 
-/** @typedef {Named & {prepared: {card: string, driver: string | null, licence: Licence | null} | null}} OfferedImage */
-/**
- * @typedef {Capacity & {gpu_ids?: string[], vgpu?: boolean, default_image?: string | null,
- *   image_warnings?: Record<string, string>}} Offer
- */
+/** @typedef {FlavorCapacity & Partial<LaunchFlavor>} Offer */
 
 /**
  * @param {string[][]} sources the images and volumes, as pairs of value and label
- * @param {OfferedImage[]} images
+ * @param {LaunchImage[]} images
  * @param {string | null} named the image that the page's address names
  * @param {string | undefined} fallback the image for a flavor without a default
  * @param {(hasGpus: boolean, toInstall?: string[]) => void} changed gets the vendors whose driver the image lacks

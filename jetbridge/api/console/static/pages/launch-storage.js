@@ -9,7 +9,7 @@ import { h } from "../lib/dom.js";
 /** Prefixes of field names. The first also marks a volume in the list of images. */
 export const [VOLUME, SHARE] = ["volume:", "share:"];
 
-/** @returns {Promise<{volumes: Volume[], shares: Share[]}>} */
+/** @returns {Promise<{volumes: Volume[], shares: ShareView[]}>} */
 export const loadStorage = async () => ({
   volumes: (await loadVolumes()).filter((each) => each.status === "available"),
   shares: can("jetbridge:shares:list") ? (await get(`${OURS}/shares`)).shares : [],
@@ -19,12 +19,12 @@ export const loadStorage = async () => ({
 export const bootVolumes = (volumes) =>
   volumes.filter((each) => each.bootable === "true").map((each) => [VOLUME + each.id, `Volume ${volumeLabel(each)}`]);
 
-/** @param {Awaited<ReturnType<typeof loadStorage>>} storage @param {(Named & {iso?: boolean})[]} images */
+/** @param {Awaited<ReturnType<typeof loadStorage>>} storage @param {ImageChoice[]} images */
 export function storageCard({ volumes, shares }, images) {
   const isos = images.filter((each) => each.iso);
   /** @param {string} title @param {Child[]} boxes */
   const group = (title, boxes) => boxes.length > 0 && h("fieldset", "field", h("legend", "", title), boxes);
-  /** @param {Share} share */
+  /** @param {ShareView} share */
   const shareBox = ({ name, writable, description, mount_point }) =>
     checkbox(SHARE + name, [
       name,

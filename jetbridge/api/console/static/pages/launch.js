@@ -19,13 +19,10 @@ import { loginFields, userData } from "./launch-login.js";
 import { bootVolumes, loadStorage, storageCard, storageRequest } from "./launch-storage.js";
 import { serversNamed } from "./servers.js";
 
-/** @typedef {{flavors: import("./launch-image.js").Offer[], images: import("./launch-image.js").OfferedImage[],
- *   networks: (Named & {routed: boolean})[], defaults: Record<string, string | null>}} LaunchOptions */
-
-/** An admin can also choose the private flavors of other projects. @returns {Promise<LaunchOptions>} */
+/** An admin can also choose the private flavors of other projects. @returns {Promise<Omit<LaunchOptions, "flavors"> & {flavors: import("./launch-image.js").Offer[]}>} */
 async function loadOptions() {
   const [offered, all] = await Promise.all([get(`${OURS}/launch-options`), isOperator() && loadCapacity()]);
-  /** @param {Capacity} flavor */
+  /** @param {FlavorCapacity} flavor */
   const withImages = (flavor) => offered.flavors.find((/** @type {Named} */ each) => each.id === flavor.id) ?? flavor;
   return { ...offered, flavors: all ? all.map(withImages) : offered.flavors };
 }
@@ -70,7 +67,7 @@ function launchForm({ query, signal }, [offered, images, recipes, keys, storage,
     flavors.find((each) => each.id === defaults.flavor) ??
     flavors.find((each) => each.fits) ??
     flavors[0];
-  /** @param {Capacity} flavor */
+  /** @param {FlavorCapacity} flavor */
   const choice = (flavor) =>
     h(
       "label",
@@ -107,7 +104,7 @@ function launchForm({ query, signal }, [offered, images, recipes, keys, storage,
   wait.addEventListener("input", () => {
     isWaitEdited = true;
   });
-  /** @param {Capacity} flavor */
+  /** @param {FlavorCapacity} flavor */
   function adaptTo(flavor) {
     const { waits, max_wait_seconds } = flavor;
     wait.disabled = !max_wait_seconds;

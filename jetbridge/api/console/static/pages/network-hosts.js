@@ -6,13 +6,6 @@ import { actions, card, hint, mono, table } from "../components/ui.js";
 import { can, get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 
-/**
- * @typedef {{id: string, network: string, ranges: {first: string, last: string}[], size: number, free: number}} Offer
- * @typedef {{id: string, protocol: string, port_min: number, port_max: number, all_hosts: boolean, host: string | null,
- *   project: string | null, privileged_ports: boolean, description: string}} Allowance
- * @typedef {{id: string, target: string, project: string | null, privileged_ports: boolean, description: string}} Destination
- */
-
 const PATH = `${OURS}/network`;
 const UPDATE = "jetbridge:network:update";
 
@@ -35,7 +28,7 @@ export const hostAccess = (signal) =>
     ],
   );
 
-/** @param {{privileged_ports: boolean}} entry */
+/** @param {HostAllowanceView | DestinationView} entry */
 const sourcePorts = ({ privileged_ports }) => (privileged_ports ? "All" : "Above 1023");
 
 const sourcePortsField = () =>
@@ -50,7 +43,7 @@ const sourcePortsField = () =>
 
 const projectField = () => field("Project", select("project", [["", "All"], ...Object.entries(session.projects)]));
 
-/** @param {Destination[]} destinations */
+/** @param {DestinationView[]} destinations */
 function destinationsCard(destinations) {
   const rows = destinations.map((each) => [
     [mono(each.target), hint(each.description)],
@@ -79,7 +72,7 @@ function destinationsCard(destinations) {
   );
 }
 
-/** @param {Allowance[]} allowances */
+/** @param {HostAllowanceView[]} allowances */
 function allowancesCard(allowances) {
   const rows = allowances.map((each) => {
     const { id, protocol, port_min, port_max, all_hosts, host, project, description } = each;
@@ -124,7 +117,7 @@ function allowancesCard(allowances) {
   );
 }
 
-/** @param {Offer[]} offers */
+/** @param {FloatingOffer[]} offers */
 function offersCard(offers) {
   const rows = offers.map(({ id, network, ranges, size, free }) => {
     const addresses = ranges.map(({ first, last }) => span(first, last)).join(", ");

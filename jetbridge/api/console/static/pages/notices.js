@@ -10,7 +10,7 @@ import { time } from "../lib/format.js";
 export default function noticesPage({ query, signal }) {
   const offset = Math.max(0, Math.floor(Number(query.get("offset"))) || 0);
 
-  /** @param {import("../components/notices.js").Notice[]} notices */
+  /** @param {NoticeView[]} notices */
   function history(notices) {
     if (!notices.length)
       return empty("You have no notices", "You get one when your turn comes, and before your server is stopped.");

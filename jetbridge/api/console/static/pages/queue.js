@@ -22,7 +22,7 @@ export default function queuePage({ signal }) {
   ];
 }
 
-/** @param {Waiting[]} queue */
+/** @param {QueueEntryView[]} queue */
 function queueTable(queue) {
   if (!queue.length)
     return empty(

@@ -21,13 +21,20 @@ export default function quotasPage({ query, signal }) {
     const path = project ? url(OURS, "quotas", project) : `${OURS}/default-quotas`;
     return { path, ...(await get(path)) };
   }
-  /** @param {{path: string, project?: string, quotas: Quota[]}} data */
+  /** @param {QuotaList & Partial<ProjectQuotas> & {path: string}} data */
   function render({ path, project, quotas }) {
     // The API lists these only once they have a limit or are in use.
     const unlisted = [...(session.embedded.volumes ? VOLUME_RESOURCES : []), GROWTH]
       .concat(session.embedded.routed ? ["floatingip"] : [])
       .filter((resource) => !quotas.some((each) => each.resource === resource))
-      .map((resource) => ({ resource, limit: resource === GROWTH ? 0 : -1, used: 0, unit: null, aliases: [] }));
+      .map((resource) => ({
+        resource,
+        limit: resource === GROWTH ? 0 : -1,
+        used: 0,
+        unit: null,
+        aliases: [],
+        offered: true,
+      }));
     const rows = [...quotas, ...unlisted].map((quota) => [
       resourceName(quota),
       quota.limit < 0 ? "Unlimited" : amount(quota, quota.limit),
@@ -63,7 +70,7 @@ export default function quotasPage({ query, signal }) {
   ];
 }
 
-/** @param {string} path @param {Quota} quota @param {boolean} ofProject */
+/** @param {string} path @param {QuotaView} quota @param {boolean} ofProject */
 function limitButton(path, { resource, limit, unit }, ofProject) {
   const fields = () =>
     field(

@@ -8,9 +8,6 @@ import { ApiError, can, get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { counted, duration, time } from "../lib/format.js";
 
-/** @typedef {Named & {project_id: string, flavor: Named, count: number, start: string, end: string, status: string, at_risk: boolean, missing: number, risk: string | null, servers: Named[]}} Reservation */
-/** @typedef {{enabled: boolean, max_duration_seconds: number | null, max_advance_seconds: number | null, reservations: Reservation[]}} Calendar */
-
 const RESERVATIONS = `${OURS}/reservations`;
 const [MINUTE, HOUR] = [60_000, 3_600_000];
 /** The lengths of one of the timeline's four columns, in hours. Longer timelines use whole weeks. */
@@ -21,7 +18,7 @@ const COLUMNS = 4;
 export function reservationsCard(signal) {
   // The minute is part of the data, so that the timeline moves.
   const load = async () => ({ ...(await get(RESERVATIONS)), now: Math.floor(Date.now() / MINUTE) * MINUTE });
-  /** @param {Calendar & {now: number}} calendar */
+  /** @param {ReservationList & {now: number}} calendar */
   function render(calendar) {
     const { enabled, reservations, now } = calendar;
     const none = enabled
@@ -37,7 +34,7 @@ export function reservationsCard(signal) {
   return can("jetbridge:reservations:list") && live(signal, load, render);
 }
 
-/** @param {Reservation[]} reservations @param {number} now */
+/** @param {ListedReservation[]} reservations @param {number} now */
 function timeline(reservations, now) {
   const first = new Date(now).setMinutes(0);
   const needed = (Math.max(...reservations.map((each) => Date.parse(each.end))) - first) / COLUMNS / HOUR;
@@ -83,14 +80,14 @@ function timeline(reservations, now) {
   return h("ol", "calendar", h("li", { "aria-hidden": "true" }, h("div"), h("div", "ticks hint", ticks)), rows);
 }
 
-/** @param {Reservation} reservation @returns {[string, Tone]} */
+/** @param {ListedReservation} reservation @returns {[string, Tone]} */
 const stateOf = ({ at_risk, status }) =>
   at_risk ? ["At risk", "bad"] : status === "active" ? ["Active", "good"] : ["Scheduled", "info"];
 
 /** Return a time as the value of a datetime-local field. @param {Date} moment */
 const localValue = (moment) => new Date(+moment - moment.getTimezoneOffset() * MINUTE).toISOString().slice(0, 16);
 
-/** @param {Reservation} reservation */
+/** @param {ListedReservation} reservation */
 function endButton({ id, name, flavor, end }) {
   const input = h("input", { name: "end", type: "datetime-local", required: true });
   function fields() {
@@ -111,7 +108,7 @@ function endButton({ id, name, flavor, end }) {
   );
 }
 
-/** @param {Reservation} reservation */
+/** @param {ListedReservation} reservation */
 function removeButton({ id, name, flavor, status }) {
   const effect =
     status === "active"
@@ -120,7 +117,7 @@ function removeButton({ id, name, flavor, status }) {
   return can("jetbridge:reservations:delete") && deleteButton(name || flavor.name, effect, url(RESERVATIONS, id));
 }
 
-/** @param {Calendar} calendar */
+/** @param {ReservationList} calendar */
 function createButton({ max_duration_seconds: longest, max_advance_seconds: furthest }) {
   const start = h("input", { name: "start", type: "datetime-local" });
   async function fields() {

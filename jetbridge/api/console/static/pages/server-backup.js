@@ -16,9 +16,7 @@ const MANIFEST_BYTES = 2 * 2 ** 20;
 
 const NAMED = 10;
 
-/** @typedef {{id: string, kind: string, name: string | null, opted_out: boolean, overdue: boolean, saved_at: string | null, error: string | null}} Backup */
-
-/** Renders what the nightly backup covers, or null if it is not set up. @param {AbortSignal} signal @param {(backups: Backup[] | null) => Child} render */
+/** Renders what the nightly backup covers, or null if it is not set up. @param {AbortSignal} signal @param {(backups: BackupView[] | null) => Child} render */
 const withBackups = (signal, render) =>
   can("jetbridge:backups:list") &&
   live(
@@ -65,16 +63,16 @@ export async function exportServer(server, values, closed) {
     Object.assign(progress, { hidden: false, value: job.progress });
     await new Promise((resolve) => setTimeout(resolve, 500));
     closed.throwIfAborted();
-    job = (await get(`${exports}/${job.id}`)).export;
+    job = (await get(url(exports, String(job.id)))).export;
   }
   Object.assign(progress, { hidden: true });
-  if (job.state !== "ready") throw new Error(job.error);
+  if (job.state !== "ready") throw new Error(job.error ?? job.state);
   downloadFromApi(`${exports}/${job.id}/file`, (error) => message("The download failed", messageOf(error)));
   message(`Downloading ${server.name}.tar`, [
     h(
       "p",
       "",
-      `Your browser saves ${size(Math.ceil(job.size / 2 ** 20))}. The file is not encrypted, so keep it private.`,
+      `Your browser saves ${size(Math.ceil((job.size ?? 0) / 2 ** 20))}. The file is not encrypted, so keep it private.`,
     ),
     job.left_out.length > 0 && notice("info", "The export leaves out", `${job.left_out.join("; ")}.`),
   ]);
@@ -106,8 +104,9 @@ export function importButton() {
       progress,
       signal,
     });
-    const created = JSON.parse(await upload("POST", path + search(values), content, { progress, signal })).import;
-    location.assign(href(["servers", created.id]));
+    /** @type {ResultOf<"POST", typeof path>} */
+    const result = JSON.parse(await upload("POST", path + search(values), content, { progress, signal }));
+    if (result.import.id) location.assign(href(["servers", result.import.id]));
   }
   return (
     can("jetbridge:servers:import") &&

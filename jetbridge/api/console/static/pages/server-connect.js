@@ -26,7 +26,7 @@ export function connectCard(server, signal, extras) {
   const addresses = Object.values(server.addresses).flat();
   const floating = addresses.find((each) => each["OS-EXT-IPS:type"] === "floating");
   const login = extras?.login_name;
-  /** @returns {Promise<[ClientSetup, string, string | undefined, boolean]>} */
+  /** @returns {Promise<[ClientDownload, string, string | undefined, boolean]>} */
   const load = () => Promise.all([loadClient(), safeName(server), ownKeyFile(server), !floating || isSshOpen(server)]);
   /** @param {Awaited<ReturnType<typeof load>>} data */
   function render([client, name, file, isOpen]) {

@@ -29,7 +29,7 @@ export const limitButton = (server) =>
 /** @param {Server} server @param {AbortSignal} signal */
 export function deadlineNotice(server, signal) {
   const path = url(OURS, "servers", server.id, "deadline");
-  /** @param {{deadline: string | null, latest: string | null, reservation_end: string | null}} limit */
+  /** @param {DeadlineView} limit */
   function render({ deadline, latest, reservation_end }) {
     function extend() {
       const input = field("Extend by", h("input", { name: "extend", value: "1h", required: true }), [

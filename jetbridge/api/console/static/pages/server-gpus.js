@@ -4,7 +4,7 @@ import { badge, card, hint, link, mono, notice, table, withCommands } from "../c
 import { h } from "../lib/dom.js";
 import { counted } from "../lib/format.js";
 
-/** @type {Record<GpuStatus["state"], [string, Tone]>} */
+/** @type {Record<GuestStatus["state"], [string, Tone]>} */
 const STATES = {
   ready: ["Ready", "good"],
   no_driver: ["No driver", "warn"],
@@ -23,7 +23,7 @@ export function guestNotices(guest) {
   ];
 }
 
-/** @param {GpuState} gpuState */
+/** @param {GuestGpus} gpuState */
 function faultNotice({ state, code, message, gpus }) {
   if (state === "ready" || state === "unknown") return undefined;
   const affected = gpus.filter((each) => each.code === code).length;
@@ -33,7 +33,7 @@ function faultNotice({ state, code, message, gpus }) {
   return notice(STATES[state][1], title, message);
 }
 
-/** @param {GpuState | null} [gpuState] */
+/** @param {GuestGpus | null} [gpuState] */
 export function gpusCard(gpuState) {
   if (!gpuState) return undefined;
   const rows = gpuState.gpus.map((each) => [

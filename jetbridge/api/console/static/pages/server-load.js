@@ -140,7 +140,7 @@ export function idleNotice(server, signal) {
     const input = field("Keep it for", control, "For example 90m, 8h or 2d, and at most 7d.");
     dialog(`Postpone: ${server.name}`, input, "Postpone", (values) => send("POST", path, values).then(refreshAll));
   }
-  /** @param {Idleness} idle */
+  /** @param {IdleView} idle */
   function render({ since, release_at, only_when_needed, postponed_until }) {
     const action = can("jetbridge:servers:postpone") && button("Postpone", postpone);
     if (postponed_until)

@@ -40,7 +40,7 @@ export async function rescueFields(server) {
   ];
 }
 
-/** @param {Server} server @param {LoginOffer | null} [login] @param {ServerEvent} [latest] the action whose message the page shows already */
+/** @param {Server} server @param {LoginOfferView | null} [login] @param {ServerEvent} [latest] the action whose message the page shows already */
 export function repairNotices(server, login, latest) {
   const password = keptPassword(rescueOf(server));
   return [

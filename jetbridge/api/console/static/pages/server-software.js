@@ -6,7 +6,7 @@ import { badge, card, hint, mono, notice, table, withCommands } from "../compone
 import { COMPUTE, can, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 
-/** @type {Record<RecipeResult["state"], [string, Tone]>} */
+/** @type {Record<GuestRecipe["state"], [string, Tone]>} */
 const STATES = {
   pending: ["Waiting", "quiet"],
   running: ["Installing", "info"],

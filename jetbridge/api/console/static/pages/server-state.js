@@ -27,7 +27,7 @@ function shortageNotice({ withheld, sentences, lacking_resources }) {
   return name && explained("info", sentences[name], `This server cannot ${name} now`, [withheld[name]]);
 }
 
-/** @param {Server} server @param {Sentence | null} [sentence] */
+/** @param {Server} server @param {SentenceView | null} [sentence] */
 function faultNotice({ id, fault, status }, sentence) {
   if (status !== "ERROR" && status !== "DELETED")
     return explained("bad", sentence, "This server is paused", [fault?.message]);
@@ -39,7 +39,7 @@ function faultNotice({ id, fault, status }, sentence) {
 
 /**
  * A failed operation can leave the server without a fault, and a successful one a note.
- * @param {Server} server @param {ServerEvent} [action] @param {Sentence | null} [sentence] the server's own
+ * @param {Server} server @param {ServerEvent} [action] @param {SentenceView | null} [sentence] the server's own
  */
 function actionNotice(server, action, sentence) {
   if (action?.["jetbridge:failed"]) {

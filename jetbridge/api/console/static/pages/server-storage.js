@@ -69,7 +69,7 @@ export function sharesCard(server, signal) {
   const path = url(OURS, "servers", server.id, "shares");
   const mayChange = can("jetbridge:servers:shares");
   const later = "This applies at the server's next start or reboot.";
-  /** @param {Share} share */
+  /** @param {ShareView} share */
   const row = ({ name, description, mount_point, mount_advice, writable, available }) => [
     [h("strong", "", name), hint(description)],
     mount_point ? mono(mount_point) : hint(mount_advice),
@@ -84,7 +84,7 @@ export function sharesCard(server, signal) {
         ),
     ),
   ];
-  /** @param {{shares: Share[]}[]} data */
+  /** @param {ShareList[]} data */
   function render([{ shares }, offered]) {
     const others = offered.shares.filter(({ name }) => !shares.some((each) => each.name === name));
     const choices = others.map(({ name }) => [name, name]);
@@ -100,14 +100,11 @@ export function sharesCard(server, signal) {
   return can("jetbridge:shares:list") && watched(signal, load, render);
 }
 
-/** @typedef {{drive: number, image: string | null, name: string | null}} CdDrive */
-/** @typedef {{finished: boolean, error: string | null, at_next_start: boolean}} CdChange */
-
 /** @param {Server} server @param {AbortSignal} signal */
 export function cdsCard(server, signal) {
   const path = url(OURS, "servers", server.id, "cds");
   const mayChange = can("jetbridge:servers:cds");
-  /** @returns {Promise<[{cds: CdDrive[], last_change: CdChange | null}, Awaited<ReturnType<typeof loadImages>>]>} */
+  /** @returns {Promise<[CdList, Awaited<ReturnType<typeof loadImages>>]>} */
   const load = () => Promise.all([get(path), can("get_images") ? loadImages() : []]);
   /** @param {CdDrive} cd */
   const row = ({ drive, image, name }) => [
@@ -127,7 +124,7 @@ export function cdsCard(server, signal) {
   /** @param {Record<string, string>} values */
   async function insert(values) {
     const { last_change } = await send("POST", path, values);
-    if (last_change.at_next_start) toast("The guest gets its new CD drive at its next start or reboot");
+    if (last_change?.at_next_start) toast("The guest gets its new CD drive at its next start or reboot");
   }
   /** @param {Awaited<ReturnType<typeof load>>} data */
   function render([{ cds, last_change }, images]) {

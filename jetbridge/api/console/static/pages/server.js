@@ -191,7 +191,7 @@ function scheduling(server, signal) {
   return watched(
     signal,
     () => get(url(OURS, "servers", server.id, "verdicts")),
-    (/** @type {{verdicts: Verdict[], warnings: string[]}} */ { verdicts, warnings }) => {
+    ({ verdicts, warnings }) => {
       const attempts = [...Map.groupBy(verdicts, (each) => each.attempt)].reverse();
       return [
         warnings.map((text) => notice("warn", "Check the flavor", text)),
@@ -211,9 +211,9 @@ function scheduling(server, signal) {
   );
 }
 
-/** @param {Verdict[]} verdicts */
+/** @param {VerdictView[]} verdicts */
 function verdictTable(verdicts) {
-  const rank = (/** @type {Verdict} */ each) => Number(each.passed) + Number(each.rule === "chosen");
+  const rank = (/** @type {VerdictView} */ each) => Number(each.passed) + Number(each.rule === "chosen");
   const alike = Map.groupBy(
     verdicts.toSorted((a, b) => rank(b) - rank(a)),
     (each) => `${each.filter} ${each.text}`,

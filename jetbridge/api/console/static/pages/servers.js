@@ -26,7 +26,6 @@ const STATUSES = {
   VERIFY_RESIZE: ["Awaiting confirmation", "warn"],
   ERROR: ["Failed", "bad"],
 };
-/** @typedef {{deadline: string | null, sentence: Sentence | null}} Turn */
 
 const ALL_PROJECTS = "os_compute_api:servers:detail:get_all_tenants";
 
@@ -39,10 +38,10 @@ export const loadWaiting = async (servers) =>
     ({ state, server_id }) => state === "waiting" && servers.some(({ id }) => id === server_id),
   );
 
-/** @param {Server[]} servers @param {Waiting[]} waiting */
+/** @param {Server[]} servers @param {QueueEntryView[]} waiting */
 export const pollSeconds = (servers, waiting) => (servers.filter(isBusy).length > waiting.length ? 1 : 5);
 
-/** @param {Server} server @param {Waiting[]} waiting @param {GuestState} [guest] */
+/** @param {Server} server @param {QueueEntryView[]} waiting @param {GuestState} [guest] */
 export function statusBadge(server, waiting = [], guest = undefined) {
   const [task, footprint] = [server["OS-EXT-STS:task_state"], server["jetbridge:footprint"]];
   if (waiting.some((each) => each.server_id === server.id)) return badge("Waiting", "warn");
@@ -61,7 +60,7 @@ export function hostLink(server) {
   return host && link(host, ["hosts", host]);
 }
 
-/** @param {string[]} ids @returns {Promise<Holding[]>} */
+/** @param {string[]} ids @returns {Promise<HoldingView[]>} */
 export const loadHoldings = async (ids) => (await get(`${CONSOLE}/holdings`, { servers: ids.join() })).holdings;
 
 /** The API takes a name as a regular expression. @param {string} text */
@@ -88,7 +87,6 @@ async function load() {
   return {
     servers,
     holdings: await loadHoldings(servers.map((each) => each.id)),
-    /** @type {Record<string, LoadSummary & GuestState & Turn>} */
     loads: (await get(`${CONSOLE}/loads`, { servers: servers.map((each) => each.id).join() })).loads,
     waiting: await loadWaiting(servers),
     marker,
@@ -127,7 +125,7 @@ export default function serversPage({ query, signal }) {
   ];
 }
 
-/** @param {Server} server @param {LoadSummary} [summary] */
+/** @param {Server} server @param {ServerActivity} [summary] */
 function loadCell(server, summary) {
   const { gpu, cpu } = summary?.load ?? {};
   const text = [gpu != null && `GPU ${figure("gpu", gpu)}`, cpu != null && `CPU ${figure("cpu", cpu)}`];
@@ -138,7 +136,7 @@ function loadCell(server, summary) {
   ];
 }
 
-/** @param {Server} server @param {Waiting[]} waiting @param {Turn} [turn] */
+/** @param {Server} server @param {QueueEntryView[]} waiting @param {ServerActivity} [turn] */
 function turnHints(server, waiting, turn) {
   const entry = waiting.find((each) => each.server_id === server.id);
   return [

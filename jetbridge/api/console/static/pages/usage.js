@@ -14,6 +14,7 @@ import { current } from "../lib/route.js";
 
 const DAY_MS = 86_400_000;
 const PERIODS = ["7", "30", "90"];
+/** @type {UsageReport["by"]} */
 const GROUPINGS = ["model", "project", "user"];
 /** The number of fill patterns. The smallest series share the last one. */
 const PATTERNS = 6;
@@ -40,14 +41,13 @@ async function load() {
   const dates = Array.from({ length: Number(days) }, (_, ago) =>
     new Date(Date.now() - ago * DAY_MS).toISOString().slice(0, 10),
   ).reverse();
-  /** @type {{rows: Record<string, string>[]}} */
   const { rows } = await get(`${OURS}/usage`, { start: `${dates[0]}T00:00:00Z`, by: `${by},day` });
   return {
     dates,
     by,
     rows: rows.map((row) => ({
-      day: row.day,
-      name: row[by],
+      day: row.day ?? "",
+      name: row[by] ?? "",
       hours: Number(row.device_hours),
       busy: Number(row.busy_hours),
       measured: Number(row.measured_hours),

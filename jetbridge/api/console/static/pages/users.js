@@ -8,8 +8,6 @@ import { get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { time } from "../lib/format.js";
 
-/** @typedef {Named & {project: string, project_id: string, roles: string[], status: string, invitation_expires_at: string | null}} User */
-
 const USERS = `${OURS}/users`;
 const ROLES = {
   member: "Member: runs the project's servers",
@@ -17,7 +15,7 @@ const ROLES = {
   admin: "Admin: manages everything",
 };
 
-/** Leaves out the roles that another one implies. @param {User} user */
+/** Leaves out the roles that another one implies. @param {UserView} user */
 function ownRoles({ roles }) {
   const highest = ["admin", "member", "reader"].find((role) => roles.includes(role));
   return roles.filter((role) => role === highest || !(role in ROLES));
@@ -25,7 +23,7 @@ function ownRoles({ roles }) {
 
 /** @param {Visit} visit */
 export default function usersPage({ signal }) {
-  /** @param {{users: User[]}} data */
+  /** @param {UserList} data */
   function render({ users }) {
     const projects = [...new Set(users.map((each) => each.project))];
     return [
@@ -49,7 +47,7 @@ export default function usersPage({ signal }) {
   ];
 }
 
-/** @param {User} user */
+/** @param {UserView} user */
 function row(user) {
   const path = url(USERS, user.id);
   return [
@@ -80,7 +78,7 @@ function row(user) {
   ];
 }
 
-/** @param {User} [user] */
+/** @param {UserView} [user] */
 function membership(user) {
   const roles = user ? ownRoles(user).join() : "member";
   return [
@@ -95,21 +93,21 @@ function membership(user) {
 function invite() {
   const name = h("input", { name: "name", required: true, autocomplete: "off", autocapitalize: "none" });
   dialog("Invite a user", [field("User name", name), membership()], "Create invitation", async (values) => {
-    showInvitation(
-      await send("POST", USERS, { name: values.name, project: values.project || values.name, roles: [values.roles] }),
-    );
+    const body = { name: values.name, project: values.project || values.name, roles: [values.roles] };
+    const { user, invitation } = await send("POST", USERS, body);
+    if (invitation) showInvitation({ user, invitation });
     refreshAll();
   });
 }
 
-/** @param {{user: User, invitation: {url: string, expires_at: string}}} result */
+/** @param {InvitedUser} result */
 function showInvitation({ user, invitation }) {
   message(`Invitation for ${user.name}`, [
     h(
       "p",
       "",
       "Send this link privately. It works once, until ",
-      time(invitation.expires_at),
+      invitation.expires_at && time(invitation.expires_at),
       ", and is shown only now.",
     ),
     code(invitation.url),

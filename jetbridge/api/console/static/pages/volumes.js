@@ -19,7 +19,8 @@ import { time } from "../lib/format.js";
 
 /** @typedef {Named & {volume_id: string, status: string, size: number, created_at: string}} Snapshot */
 
-const [VOLUMES, SNAPSHOTS] = [`${BLOCK_STORAGE}/volumes`, `${BLOCK_STORAGE}/snapshots`];
+const VOLUMES = `${BLOCK_STORAGE}/volumes`;
+const SNAPSHOTS = `${BLOCK_STORAGE}/snapshots`;
 
 /** @returns {Promise<[Volume[], {snapshots: Snapshot[]}, {servers: Named[]}]>} */
 const load = () => Promise.all([loadVolumes(), get(`${SNAPSHOTS}/detail`), get(`${COMPUTE}/servers`)]);
