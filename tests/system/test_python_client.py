@@ -11,6 +11,8 @@ from jetbridge.client.errors import ClientError
 from jetbridge.client.waiting import NeverStarted, WaitTimeout
 from tests.system.cloud import running
 from tests.system.laptops import Site
+from tests.system.moves import Guest
+from tests.system.recipes import reports
 from tests.system.reservations import reservation_settings
 from tests.system.turns import ONE_MACHINE
 
@@ -46,10 +48,7 @@ def test_the_pages_script_gets_the_gpu_and_gives_it_back(site, servers, capsys):
 
 
 def test_a_wait_for_a_busy_gpu_times_out_fails_or_is_stopped(site, servers):
-    first = servers.wait(servers.launch("first", **SIZE, metadata={"jetbridge:recipes": "jupyter"}))["id"]
-    with pytest.raises(WaitTimeout, match="still starting"):  # a simulated guest reports nothing
-        servers.wait(first, ready=True, timeout=0)
-
+    first = servers.wait(servers.launch("first", **SIZE))["id"]
     refused = servers.launch("refused", **SIZE, queue="0")
     with pytest.raises(ClientError, match="does not run: No valid host") as caught:
         servers.wait(refused)
@@ -68,6 +67,19 @@ def test_a_wait_for_a_busy_gpu_times_out_fails_or_is_stopped(site, servers):
         servers.run(first, {"jetbridge:start": {"wait": "1h"}}, timeout=0)
     assert servers.stop(first)["task_state"] is None
     assert not site.listed()
+
+
+def test_a_wait_for_the_guest_follows_its_recipes(site, servers):
+    uuid = servers.wait(servers.launch("lab", **SIZE, metadata={"jetbridge:recipes": "jupyter"}))["id"]
+    guest = Guest(site.cloud, uuid)
+    reports(guest, "boot=done jupyter=running")
+    with pytest.raises(WaitTimeout, match="still installing"):
+        servers.wait(uuid, ready=True, timeout=0)
+    reports(guest, "boot=done jupyter=no-packages")
+    with pytest.raises(ClientError, match="lab is not ready"):
+        servers.wait(uuid, ready=True)
+    reports(guest, "boot=done jupyter=done")
+    assert servers.wait(uuid, ready=True)["readiness"]["state"] == "ready"
 
 
 def test_an_unknown_flavor_is_named(servers):
