@@ -16,7 +16,7 @@ from jetbridge.api.jetbridge.capacity import requested_devices
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
-from jetbridge.api.results import returns
+from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import mobility, queue, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -50,7 +50,7 @@ def index(call: ComputeCall, names: NamesOf) -> QueueView:
     return {"queue": sorted(views, key=lambda view: view["position"] or 0), "project_id": call.context.project_scope}
 
 
-@router.delete("/{key}", status_code=204, dependencies=[needs("jetbridge:queue:cancel")])
+@router.delete("/{key}", dependencies=[needs("jetbridge:queue:cancel")], **returns_nothing())
 def cancel(key: str, call: ComputeCall) -> Response:
     """Cancel a server's waiting request."""
     uuid = find_server(call.services, call.context, key).uuid

@@ -14,7 +14,7 @@ from jetbridge.api.fields import Body, Line, Name, Positive, Text
 from jetbridge.api.identity.routes import AuthenticatorOf, PrincipalOf
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
-from jetbridge.api.results import returns
+from jetbridge.api.results import returns, returns_nothing
 from jetbridge.api.services import ApiServices
 from jetbridge.identity.directory import UserDirectory
 from jetbridge.identity.invitation import authority_pem, invitation_to
@@ -91,7 +91,7 @@ def update(key: Line, body: UserChanges, authenticator: AuthenticatorOf, caller:
     return {"user": user_view(account)}
 
 
-@router.delete("/users/{key}", status_code=204, dependencies=[needs("identity:delete_user")])
+@router.delete("/users/{key}", dependencies=[needs("identity:delete_user")], **returns_nothing())
 def remove(key: Line, authenticator: AuthenticatorOf, caller: PrincipalOf) -> None:
     """Remove a user, and end their access."""
     account = authenticator.require_directory().remove(key)

@@ -1,14 +1,21 @@
 """Each route under /jetbridge/v1 declares its result, and the tests notice a response that differs."""
 
-from typing import Any
+import ast
+from collections import Counter
+from pathlib import Path
+from typing import Any, get_args, get_type_hints
 
 import pytest
 from fastapi import FastAPI, Response
+from fastapi.openapi.utils import get_openapi
+from fastapi.routing import iter_route_contexts
 from fastapi.testclient import TestClient
 from typing_extensions import TypedDict
 
+import jetbridge
 from jetbridge.api import openapi
-from jetbridge.api.results import returns, returns_file, returns_nothing
+from jetbridge.api.app import unserved_app
+from jetbridge.api.results import results_of, returns, returns_file, returns_nothing
 from tests.declared_results import ResultCheck
 
 PATH = "/jetbridge/v1/cards"
@@ -63,3 +70,28 @@ def test_openapi_publishes_a_view_with_the_meaning_of_its_fields():
     assert content == {"application/json": {"schema": {"$ref": "#/components/schemas/Cards"}}}
     slot = document["components"]["schemas"]["Card"]["properties"]["slot"]
     assert (slot["type"], slot["description"]) == ("integer", "Counted from 1.")
+
+
+def alternatives(annotation: object) -> set[Any]:
+    return set(get_args(annotation) or [annotation]) - {Response}
+
+
+def test_every_route_declares_the_result_that_its_handler_builds():
+    own = [each for each in iter_route_contexts(unserved_app().routes) if each.path.startswith("/jetbridge/v1")]
+    assert len(own) > 100
+    undeclared = [f"{method} {each.path}" for each in own for method in each.methods if not results_of(each)]
+    assert undeclared == [], "give each route one of the declarations of jetbridge/api/results.py"
+    for route in own:
+        for view in filter(None, (each.view for each in results_of(route).values())):
+            assert all(each.__module__.startswith("jetbridge.views.") for each in alternatives(view)), route.path
+            built = get_type_hints(route.endpoint)["return"]
+            assert alternatives(built) == alternatives(view), f"annotate the handler of {route.path} with its view"
+
+
+def test_views_and_request_bodies_have_different_names():
+    names = Counter(
+        list(get_openapi(title="Bodies", version="0", routes=unserved_app().routes)["components"]["schemas"])
+    )
+    for path in Path(jetbridge.__file__).with_name("views").glob("*.py"):
+        names.update(each.name for each in ast.parse(path.read_text()).body if isinstance(each, ast.ClassDef))
+    assert [name for name, count in names.items() if count > 1] == [], "OpenAPI has one namespace for them"
