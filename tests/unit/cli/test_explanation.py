@@ -24,7 +24,7 @@ def verdict(**more: Any) -> dict[str, Any]:
 
 def explain(*verdicts: dict[str, Any], **more: Any) -> str:
     response = {"server": "id", "name": "s", "vm_state": "error", "host": None, "fault": None, "verdicts": verdicts}
-    response |= dict.fromkeys(("sentence", "details", "gpu_state", "cuda_version", "pytorch_install"))
+    response |= dict.fromkeys(("sentence", "details", "gpu_state"))  # an earlier service has no fields for CUDA
     response |= {"warnings": [], "recipes": [], "guest_warnings": []}
     return "\n".join(line for line, _ in explanation({**response, **more}))
 
