@@ -176,7 +176,7 @@ def suggested_config_lines(functions: Iterable[ScannedFunctionView]) -> list[str
             lines += suggestion.get("companion_specs", ())
             flavor_by_alias.setdefault(suggestion["alias"], suggestion["flavor"])
     lines += list(flavor_by_alias)
-    if any(function.get("for_vgpus") for function, _ in suggested):
+    if any(function["for_vgpus"] for function, _ in suggested):
         lines += VGPU_LINES
     if not flavor_by_alias:
         return lines

@@ -120,7 +120,7 @@ def scanned_function(address: str, kind: str | None, caution: str | None = None)
             "flavor": f"pci_passthrough:alias={kind}:1",
             "caution": caution,
         }
-    return {"address": address, "name": "card", "suggestion": suggestion}
+    return {"address": address, "name": "card", "suggestion": suggestion, "for_vgpus": False}
 
 
 def test_each_device_gets_its_spec_and_each_kind_one_alias() -> None:
