@@ -100,6 +100,7 @@ nav:
   - Reference:
       - reference/hosts.md
       - reference/commands.md
+      - reference/client.md
       - reference/server-arguments.md
       - reference/configuration.md
       - reference/options.md

@@ -11,16 +11,14 @@ from pathlib import Path
 
 import pytest
 
-from tests.system.transcript import Command, check_command, commands_of, hidden_commands_of
-from tests.system.tutorial_machine import FLEET, INVITATION, Machine
+from tests.system.guides import ADD_IMAGE, FIRST_GUIDE, FOR_A_TEAM, GUIDES, LOG_IN, ROOT, TWO_MODELS, prepare, steps_of
+from tests.system.transcript import check_command, commands_of
+from tests.system.tutorial_machine import FLEET, Machine
 
 pytestmark = pytest.mark.slow
 
-ROOT = Path(__file__).parents[2]
-GUIDES = ROOT / "docs/how-to"
 MEMBER_PAGES = sorted(page.name for page in GUIDES.glob("*.md") if commands_of(page, "console member"))
 PAGES = sorted({*MEMBER_PAGES, *(page.name for page in GUIDES.glob("*.md") if commands_of(page, "console machine"))})
-FIRST_GUIDE = "get-a-gpu.md"
 IN_CI = (
     *("backup.md", "recover.md", "install.md"),
     *("volumes.md", "images.md", "authentication.md", "remote-access.md"),
@@ -28,21 +26,6 @@ IN_CI = (
 )
 """The main guides. `make test-load` runs all."""
 
-TWO_MODELS = """
-hosts:
-  - name: gpu1
-    vcpus: 32
-    memory_mb: 262144
-    devices:
-      - {address: "0000:3b:00.0", vendor_id: 10de, product_id: 20b5, driver: vfio-pci}
-      - {address: "0000:af:00.0", vendor_id: 10de, product_id: 1eb8, driver: vfio-pci}
-config:
-  pci:
-    device_spec: [{vendor_id: 10de}]
-    alias:
-      - {name: a100, vendor_id: 10de, product_id: 20b5, device_type: type-PCI}
-      - {name: tesla-t4, vendor_id: 10de, product_id: 1eb8, device_type: type-PCI}
-"""
 FLEETS = {FIRST_GUIDE: TWO_MODELS, "take-turns.md": (ROOT / "examples/one-gpu.yaml").read_text()}
 
 
@@ -53,7 +36,6 @@ def boot(name: str) -> str:
     )
 
 
-ADD_IMAGE = "truncate -s 1M debian.raw && openstack image create --public --file debian.raw debian"
 TUTORIAL = (
     "jetbridge init --root . --port 8774 --yes",
     "systemctl start jetbridge",
@@ -61,18 +43,6 @@ TUTORIAL = (
     ADD_IMAGE,
     boot("vm"),
 )
-FOR_A_TEAM = (
-    "jetbridge init --root . --port 8774 --listen 127.0.0.1 --yes",
-    "systemctl start jetbridge",
-    "jetbridge flavor generate",
-    ADD_IMAGE,
-)
-"""The admin's preparation for a member's page."""
-LOG_IN = (
-    f"jetbridge login '{INVITATION}'",
-    "export OS_CLOUD=jetbridge OS_CLIENT_CONFIG_FILE=~/.config/openstack/clouds.yaml",
-)
-"""The forked `openstack` needs the file's name, because it has read HOME before the fork."""
 PAGE_SETUP = {
     "backup-damage.md": ("jetbridge backups setup /mnt/backup/jetbridge", "jetbridge backups run"),
     "recover.md": (
@@ -88,19 +58,6 @@ PAGE_SETUP = {
     ),
 }
 """The setup that each page needs in addition to the tutorial."""
-
-
-def prepare(run: Callable[[str], str], *commands: str) -> None:
-    for command in commands:
-        check_command(Command(0, command, ("...",)), run)
-
-
-def steps_of(page: str) -> list[tuple[str, Command]]:
-    """Return the page's commands in order, each with the person who runs it."""
-    steps = hidden_commands_of(GUIDES / page)
-    for person, kind in (("root", "console machine"), ("alice", "console member")):
-        steps += [(person, command) for command in commands_of(GUIDES / page, kind)]
-    return sorted(steps, key=lambda step: step[1].line)
 
 
 @pytest.fixture

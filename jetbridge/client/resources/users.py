@@ -47,5 +47,7 @@ def _path(name: str) -> str:
     from jetbridge.model.user import stable_id
 
     if "/" in name or not name.strip("."):
+        from jetbridge.model.user import stable_id
+
         return f"{_USERS}/{stable_id('user', name)}"
     return f"{_USERS}/{segment(name)}"
