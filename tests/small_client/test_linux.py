@@ -61,7 +61,19 @@ def test_an_admin_works_from_the_client_and_adds_the_extra(machine, install):
     prepare(machine.run, "jetbridge user set ada --role admin")
     prepare(ada, install, f"jetbridge login '{INVITATION}'")
     for words in (
-        *("help", "status", "hosts", "devices", "pools", "vgpu list", "audit", "usage", "quota", "capacity", "queue"),
+        *(
+            "help",
+            "status",
+            "hosts",
+            "devices",
+            "pools",
+            "vgpu list",
+            "audit",
+            "usage",
+            "quota show",
+            "capacity",
+            "queue",
+        ),
         *("scan --host gpu1", "user add eve --invite", "user list", "flavor rules gpu.tesla-t4", "disks"),
         *("launch kept --gpu T4", "servers", "explain kept", "xml kept", "journey kept", "load kept", "stop kept"),
         *("export kept kept.tar", "delete kept --yes", "import kept.tar", "delete kept --yes"),

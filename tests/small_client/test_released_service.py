@@ -31,7 +31,7 @@ def test_the_members_guide_and_the_script_pass(tmp_path, tmp_path_factory):
         assert re.search(r"train +stopped +- ", alice("jetbridge list"))
 
         for words in (
-            *("whoami", "capacity", "quota", "usage", "queue", "servers", "reservation list", "start train"),
+            *("whoami", "capacity", "quota show", "usage", "queue", "servers", "reservation list", "start train"),
             *("explain train", "deadline train", "load train", "grow-disk train 101", "stop train"),
             *("export train train.tar", "delete train --yes", "logout"),
         ):

@@ -59,6 +59,7 @@ def print_table(columns: Sequence[str], rows: Iterable[Sequence[Any]], *, empty:
         return
     if not sys.stdout.isatty():
         sys.stdout.write(plain_table(columns, lines))
+        sys.stdout.flush()  # in a log of both streams, the notes must follow their table
         return
     from rich import box
     from rich.table import Table
