@@ -11,12 +11,12 @@ from pathlib import Path
 
 import yaml
 
+from jetbridge.formats.config_lines import VGPU_LINES
 from jetbridge.identity.users import user_line
 from jetbridge.install.bound_offers import bound_lines
 from jetbridge.install.gpus import Gpu
 from jetbridge.install.shipped import DEFAULT_STATE, shipped_text
 from jetbridge.model.cloud_entry import cloud_entry
-from jetbridge.virt.scan import VGPU_LINES
 
 ACCOUNT = "jetbridge"
 CONFIG = Path("etc/jetbridge/jetbridge.conf")

@@ -6,7 +6,7 @@ from contextlib import closing
 
 import pytest
 
-from tests.system.guides import FOR_A_TEAM, GUIDES, ROOT, TWO_MODELS, follow_first_guide, prepare
+from tests.system.guides import FOR_A_TEAM, GUIDES, LOG_IN, ROOT, TWO_MODELS, follow_first_guide, prepare
 from tests.system.released_agents import VERSION, unpack
 from tests.system.tutorial_machine import Machine
 
@@ -36,3 +36,9 @@ def test_the_members_guide_and_the_script_pass(tmp_path, tmp_path_factory):
             *("export train train.tar", "delete train --yes", "logout"),
         ):
             prepare(alice, f"jetbridge {words}")
+
+        ada = machine.invite("ada", "research")
+        prepare(machine.run, "jetbridge user set ada --role admin")
+        prepare(ada, *LOG_IN)
+        for words in ("status", "hosts", "devices", "pools", "audit", "disks", "user list", "scan --host gpu1"):
+            prepare(ada, f"jetbridge {words}")

@@ -155,7 +155,7 @@ def _print_notes(functions: Iterable[ScannedFunctionView]) -> None:
 
 def suggested_config_lines(functions: Iterable[ScannedFunctionView]) -> list[str]:
     """Return the configuration lines of all suggested devices, and the flavor property of each kind."""
-    from jetbridge.virt.scan import VGPU_LINES
+    from jetbridge.formats.config_lines import VGPU_LINES
 
     suggested = [(function, function["suggestion"]) for function in functions if function["suggestion"]]
     if not suggested:
