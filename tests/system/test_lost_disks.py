@@ -292,6 +292,34 @@ def test_a_move_whose_old_disk_is_lost_is_not_reverted_and_can_be_confirmed(clou
     check_agreement(cloud)
 
 
+def test_a_revert_without_the_old_disk_that_cannot_ask_the_new_host_fails_and_keeps_the_new_disk(cloud):
+    def disconnect_new_host_during_check(step, moment):
+        if (step, moment) == ("check-old-disk", Moment.RECORDED):
+            cloud.service.bus.withdraw("compute", server="h2")
+        elif (step, moment) == ("check-old-disk", Moment.CHANGED):
+            cloud.service.bus.serve("compute", cloud.agent("h2").handlers(), server="h2")
+
+    cloud.stop()
+    cloud.start(disconnect_new_host_during_check)
+    guest = Guest.boot(cloud, DEVICES)
+    old = guest.disk
+    guest.do("migrate")
+    assert guest.host == "h2"
+    guest.write("newest")
+    new = guest.disk
+    shutil.rmtree(old.parent)
+
+    assert guest.attempt("revertResize") == "SHUTOFF"
+    assert old.parent.name in guest.message
+    assert guest.host == "h1"
+    cloud.update_resources("h2")
+    (unused,) = unused_disks(cloud)
+    assert (unused["id"], unused["host"]) == (new.parent.name, "h2")
+    assert read_data(new) == "newest"
+    recover(cloud, unused)
+    assert guest.read() == "newest"
+
+
 def test_a_move_whose_disks_have_both_gone_since_the_backup_is_reverted_and_its_newest_disk_recovered(cloud):
     guest = Guest.boot(cloud, DEVICES)
     guest.do("migrate")
