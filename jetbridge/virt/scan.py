@@ -22,14 +22,6 @@ from jetbridge.virt.usage import read_facts
 
 # The classes that are commonly passed through: GPUs, accelerators, co-processors, NICs and NVMe.
 _PASSTHROUGH_CLASSES = ("0x03", "0x12", "0x0b40", "0x02", "0x0108")
-VGPU_LINES = (
-    "",
-    "# For vGPUs, choose a type from `jetbridge vgpu types` while the service runs, and restart it.",
-    "# `jetbridge flavor generate` then creates the flavor.",
-    "#[devices]",
-    "#enabled_mdev_types = TYPE",
-)
-"""The last lines of a proposed configuration, if a card is set up for vGPUs."""
 
 
 @dataclass(frozen=True)
