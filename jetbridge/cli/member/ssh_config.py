@@ -137,12 +137,15 @@ def server_lines(
         if not plain_name(login):
             raise CliError(f"the login name {login!r} of server {name} is invalid. Write LOGIN@{name}{SUFFIX}")
         lines.append(f"User {login}")
-    for identity in identities:
-        path = identity.as_posix().replace("%", "%%")
-        if not path.isprintable() or re.search(r'["\\]|\$\{', path):
-            raise CliError(f"OpenSSH's configuration cannot name the key {str(identity)!r}. Rename the file")
-        lines.append(f'IdentityFile "{path}"')
+    lines += map(identity_option, identities)
     return f"Host {name}{SUFFIX}\n" + "".join(f"    {line}\n" for line in lines)
+
+
+def identity_option(identity: PurePath) -> str:
+    path = identity.as_posix().replace("%", "%%")
+    if not path.isprintable() or re.search(r'["\\]|\$\{', path):
+        raise CliError(f"OpenSSH's configuration cannot name the key {str(identity)!r}. Rename the file")
+    return f'IdentityFile "{path}"'
 
 
 def with_include(config: bytes) -> bytes:

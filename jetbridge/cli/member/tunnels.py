@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Annotated, NamedTuple, NoReturn
 import typer
 
 from jetbridge.cli.member import ssh_keys, ssh_setup
-from jetbridge.cli.member.ssh_config import SUFFIX
+from jetbridge.cli.member.ssh_config import SUFFIX, identity_option
 from jetbridge.cli.shared import completion, own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.own_servers import Others, Server
@@ -126,7 +126,10 @@ def ssh_command(service: Service, server: str, arguments: Sequence[str] = ()) ->
     elif found["login_name"] and not is_given("-l"):
         argv += ["-l", found["login_name"]]
     for identity in identities:
-        argv += ["-i", str(identity)]
+        if "%" in str(identity):  # -i expands it, and has no escape for it
+            argv += ["-o", identity_option(identity)]
+        else:
+            argv += ["-i", str(identity)]
     environment = {**os.environ, **({"JETBRIDGE_PASSWORD": service.password} if service.password else {})}
     return SshCommand([*argv, destination], environment, found)
 
