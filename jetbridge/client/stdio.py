@@ -22,7 +22,7 @@ Write = Callable[[bytes], Awaitable[None]]
 @contextmanager
 def standard_streams() -> Iterator[tuple[Read, Write]]:
     if sys.platform == "win32":  # it cannot poll a pipe
-        yield _read_in_thread(0), partial(asyncio.to_thread, _write_blocking, 1)
+        yield _read_in_thread(0), lambda data: asyncio.to_thread(_write_blocking, 1, data)
     else:
         import fcntl
 

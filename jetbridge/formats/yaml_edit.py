@@ -43,7 +43,7 @@ def _removed(before: Any, path: Sequence[str]) -> Any:
 
 
 def _without_key(text: str, path: Sequence[str]) -> str:
-    node = yaml.compose(text)
+    node: Any = yaml.compose(text)
     for name in path:
         parent = node
         key, node = {pair[0].value: pair for pair in parent.value}[name]
