@@ -458,9 +458,10 @@ def _boot_file(
     except BuildAborted as error:
         # The image of a recovered server may have been lost with the controller.
         is_lost = isinstance(error.__cause__, NotFound) and server.launched_at is not None
-        for cached in host.image_files.cached() if is_lost else ():
-            if cached.startswith(f"{image}.") and not host.image_files.must_download(cached):
-                return host.connection.folders.path(IMAGE_CACHE) / cached
+        if is_lost:
+            for cached in host.image_files.cached():
+                if cached.startswith(f"{image}.") and not host.image_files.must_download(cached):
+                    return host.connection.folders.path(IMAGE_CACHE) / cached
         raise
 
 

@@ -68,8 +68,9 @@ class LoadSampler:
             uuid: each for uuid, (_, each) in results.items()
         }
         lines = self._state_lines({uuid: counters[uuid] for uuid in folders if uuid in counters}, now)
-        for server in host.database.write(partial(_store, view.servers, samples, lines, now)) if samples else ():
-            logger.info("Server %s has reached its idle limit", server.uuid, extra=log_fields(None, server.uuid))
+        if samples:
+            for server in host.database.write(partial(_store, view.servers, samples, lines, now)):
+                logger.info("Server %s has reached its idle limit", server.uuid, extra=log_fields(None, server.uuid))
 
     def _state_lines(self, counters: Mapping[str, Counters], now: datetime) -> dict[str, str | None]:
         self._watches = {

@@ -41,20 +41,23 @@ def record_volumes(host: AgentHost, view: HostView, *, also_released: bool = Fal
     with host.database.read() as conn:
         free = volumes.unattached_on(conn, host.name) if view.servers and used_devices.was_ever_restored(conn) else ()
     found = False
-    for claim, info in _idle_guests(view) if free else ():
-        uuid = claim.server.uuid
-        is_stale = claim.server.stale_definition and info.state not in RUNNING
-        if is_stale and not (also_released and claim.server.is_released):
-            continue
-        with host.locks.try_hold(uuid) as is_idle, suppress(DomainNotFound, GuestXmlInvalid):
-            slots = slots_of(host.connection.domain_xml(info.name)) if is_idle and not store.is_busy(host, uuid) else {}
-            for volume_id, slot in slots.items():
-                if volume_id not in free or slot is None or only not in (None, volume_id):
-                    continue
-                if host.database.write(partial(record_attached, server_uuid=uuid, volume_id=volume_id, slot=slot)):
-                    text = "Volume %s was attached to server %s after the backup, and is recorded again"
-                    logger.warning(text, volume_id, uuid, extra=log_fields(None, uuid))
-                    found = True
+    if free:
+        for claim, info in _idle_guests(view):
+            uuid = claim.server.uuid
+            is_stale = claim.server.stale_definition and info.state not in RUNNING
+            if is_stale and not (also_released and claim.server.is_released):
+                continue
+            with host.locks.try_hold(uuid) as is_idle, suppress(DomainNotFound, GuestXmlInvalid):
+                slots = (
+                    slots_of(host.connection.domain_xml(info.name)) if is_idle and not store.is_busy(host, uuid) else {}
+                )
+                for volume_id, slot in slots.items():
+                    if volume_id not in free or slot is None or only not in (None, volume_id):
+                        continue
+                    if host.database.write(partial(record_attached, server_uuid=uuid, volume_id=volume_id, slot=slot)):
+                        text = "Volume %s was attached to server %s after the backup, and is recorded again"
+                        logger.warning(text, volume_id, uuid, extra=log_fields(None, uuid))
+                        found = True
     return found
 
 

@@ -101,10 +101,11 @@ def findings(host: AgentHost, view: HostView) -> list[AuditFinding]:
             fix = f"Keep it with `openstack server add volume {info.uuid} {volume}`, or remove it with {reboot}"
             text = f"has volume {volume}, which the database does not attach to it"
             found.append(AuditFinding("domains", info.name, f"{text}. {fix}" if server else text))
-        for volume in sorted(recorded - in_domain) if server and not server.stale_definition else ():
-            remove = f"`openstack server remove volume {info.uuid} {volume}`"
-            fix = f"Add it with {reboot}, or run {remove}"
-            if volume in holders:  # a reboot would stop the guest, and then fail to start it
-                fix = f"It cannot start again while {holders[volume]} has that volume. To leave it there, run {remove}"
-            found.append(AuditFinding("domains", info.name, f"lacks its volume {volume}. {fix}"))
+        if server and not server.stale_definition:
+            for volume in sorted(recorded - in_domain):
+                remove = f"`openstack server remove volume {info.uuid} {volume}`"
+                fix = f"Add it with {reboot}, or run {remove}"
+                if volume in holders:  # a reboot would stop the guest, and then fail to start it
+                    fix = f"It cannot start again while {holders[volume]} has that volume. To leave it there, run {remove}"
+                found.append(AuditFinding("domains", info.name, f"lacks its volume {volume}. {fix}"))
     return found

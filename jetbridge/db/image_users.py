@@ -89,8 +89,9 @@ def _copiers(conn: Connection, image_id: str) -> Iterator[ImageUser]:
     imports = (each for each in operations.unfinished(conn) if image_id in (each.fields.imported or {}).values())
     uuids = [*needed.volume_source(conn, image_id), *(each.instance_uuid for each in imports)]
     query = _EXISTING_SERVERS.where(_i.uuid.in_(uuids), _i.vm_state == VmState.BUILDING.value)
-    for row in conn.execute(query) if uuids else ():
-        yield _user(row, Use.SOURCE)
+    if uuids:
+        for row in conn.execute(query):
+            yield _user(row, Use.SOURCE)
 
 
 def _lost_folders(conn: Connection, image_id: str) -> Iterator[ImageUser]:

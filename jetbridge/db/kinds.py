@@ -203,8 +203,9 @@ class _Vgpu(DeviceKind):
     def inventories(self, conn: Connection, nodes: Collection[int] | None) -> Iterator[tuple[int, DeviceInventory]]:
         """``withheld`` is the reason why a card offers no vGPUs, or None if it offers them."""
         cards, used = self._CARDS.rows(conn, nodes), Counter[tuple[int, str, str]]()
-        for node, name, _, resource_class, count in self._USED.rows(conn, nodes) if cards else ():
-            used[node, name, resource_class] += count
+        if cards:
+            for node, name, _, resource_class, count in self._USED.rows(conn, nodes):
+                used[node, name, resource_class] += count
         for card in cards:
             node, totals, problem = card.compute_node_id, decoded(card.totals), problem_from_text(card.problem)
             withheld = problem.condition if problem else None

@@ -94,8 +94,9 @@ def kept_by_provider(conn: Connection, compute_node_ids: Collection[int] | None)
 
     def devices(text: str | None) -> Counter[str | None]:
         found = Counter[str | None]()
-        for group in request_specs.from_json(decoded(text)).groups if text else ():
-            found.update(dict.fromkeys(group.providers[:1], sum(group.resources.values())))
+        if text:
+            for group in request_specs.from_json(decoded(text)).groups:
+                found.update(dict.fromkeys(group.providers[:1], sum(group.resources.values())))
         return found
 
     rows = _UNBOUND_CLAIMS.rows(conn, compute_node_ids)

@@ -154,14 +154,15 @@ def _placement_name_quirks(tags: Mapping[str, str | None]) -> Iterator[Quirk]:
             fix = "use only letters, digits and underscores"
             yield "placement.name", severity, f"resource_class {written!r} becomes {name}", fix
     traits = tags.get("traits")
-    for written in traits.split(",") if traits else ():
-        (name,) = trait_names(written) or {CUSTOM}
-        cause = f"trait {written!r} becomes {name}"
-        if not is_trait(name) or written != written.strip():
-            fix = "use only letters, digits and underscores, with single commas and no spaces between traits"
-            yield "placement.name", WARNING if is_trait(name) else ERROR, cause, fix
-        elif name != written.upper() and is_trait(written.upper()):
-            yield "placement.name", WARNING, cause, f"write {written.upper()} for the standard trait"
+    if traits:
+        for written in traits.split(","):
+            (name,) = trait_names(written) or {CUSTOM}
+            cause = f"trait {written!r} becomes {name}"
+            if not is_trait(name) or written != written.strip():
+                fix = "use only letters, digits and underscores, with single commas and no spaces between traits"
+                yield "placement.name", WARNING if is_trait(name) else ERROR, cause, fix
+            elif name != written.upper() and is_trait(written.upper()):
+                yield "placement.name", WARNING, cause, f"write {written.upper()} for the standard trait"
 
 
 def _alias_quirks(line: AliasLine, nova: bool) -> Iterator[Quirk]:

@@ -190,11 +190,12 @@ def _with_new_api_url(clouds: PlannedFile, hosts: set[str], port: int, url: str,
     old_url = re.compile(rf"https?://\[?({'|'.join(map(re.escape, hosts))})\]?:{port}(?=/|$)")
 
     def changes(values: Any) -> Iterator[tuple[str, Any]]:
-        for key, value in values.items() if isinstance(values, Mapping) else ():
-            if isinstance(value, str) and old_url.match(value):
-                yield key, old_url.sub(url, value, 1)
-            elif nested := dict(changes(value)):
-                yield key, nested
+        if isinstance(values, Mapping):
+            for key, value in values.items():
+                if isinstance(value, str) and old_url.match(value):
+                    yield key, old_url.sub(url, value, 1)
+                elif nested := dict(changes(value)):
+                    yield key, nested
 
     try:
         entries = (yaml.safe_load(clouds.text) or {}).get("clouds") or {}

@@ -68,10 +68,11 @@ def check(subnet: Subnet, others: Sequence[Subnet], hosts: Hosts, routed: Routed
         if shared := next((address for address in addresses(subnet) if has(other, address)), None):
             raise Conflict(f"{shared} is offered already, in subnet {other.id}. Leave it out.")
     lans = _lans(hosts)
-    for address in (end for pool in subnet.pools for end in pool) if lans else ():
-        if not any(lan[0] < IPv4Address(address) < lan[-1] for lan in lans):
-            known = ", ".join(map(str, lans))
-            raise Invalid(f"No host is on a LAN with the address {address}. Offer addresses of {known}.")
+    if lans:
+        for address in (end for pool in subnet.pools for end in pool):
+            if not any(lan[0] < IPv4Address(address) < lan[-1] for lan in lans):
+                known = ", ".join(map(str, lans))
+                raise Invalid(f"No host is on a LAN with the address {address}. Offer addresses of {known}.")
 
 
 def _lans(hosts: Hosts) -> list[IPv4Network]:

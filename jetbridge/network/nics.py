@@ -135,12 +135,13 @@ def refuse_external(network: Network) -> None:
 
 def _check_addresses(context: RequestContext, network: Network, addresses: Sequence[str]) -> None:
     """Apply Neutron's rules for fixed IPs. The service user creates the port, so Neutron would not."""
-    for address in addresses if network.subnets and network.id != NETWORK_ID else ():
-        if context.token and not context.sees(network.project_id):
-            raise Forbidden(reason=f"only the owner of network {network.name} may choose the fixed IP {address}")
-        if network.subnet_of(address) is None:
-            ranges = ", ".join(subnet.cidr for subnet in network.subnets)
-            raise Invalid(f"Fixed IP {address} is not on network {network.name}. Choose one in {ranges}.")
+    if network.subnets and network.id != NETWORK_ID:
+        for address in addresses:
+            if context.token and not context.sees(network.project_id):
+                raise Forbidden(reason=f"only the owner of network {network.name} may choose the fixed IP {address}")
+            if network.subnet_of(address) is None:
+                ranges = ", ".join(subnet.cidr for subnet in network.subnets)
+                raise Invalid(f"Fixed IP {address} is not on network {network.name}. Choose one in {ranges}.")
 
 
 def _auto_network(known: Sequence[Network]) -> Network:

@@ -46,8 +46,9 @@ Fitter = Callable[[Sequence[Pool]], Choice | Refusal]
 def suspects_last(pools: Sequence[Pool], fit: Callable[[Sequence[Pool]], T | Refusal]) -> T | Refusal:
     """Fit without each suspect pool that the requests can do without."""
     result = fit(pools)
-    for suspect in [pool for pool in pools if pool.suspect] if not isinstance(result, Refusal) else ():
-        others = [pool for pool in pools if pool is not suspect]
-        if not isinstance(without := fit(others), Refusal):
-            pools, result = others, without
+    if not isinstance(result, Refusal):
+        for suspect in [pool for pool in pools if pool.suspect]:
+            others = [pool for pool in pools if pool is not suspect]
+            if not isinstance(without := fit(others), Refusal):
+                pools, result = others, without
     return result

@@ -159,13 +159,14 @@ def with_inherited_problems(
 ) -> dict[str, Problem]:
     """Extend problems from a PF to its VFs, and from an allowed companion function to its GPU."""
     found = dict(problems)
-    for address, report in reports.items() if problems else ():
-        of_card = problems.get(report.get("parent_addr", ""))
-        if of_card is not None and (of_card.condition != "unusable" or of_card.code == "off_bus"):
-            found.setdefault(address, of_card)
-        for companion in companions_of(address, reports):
-            if companion in allowed and companion in problems:
-                found.setdefault(address, problems[companion])
+    if problems:
+        for address, report in reports.items():
+            of_card = problems.get(report.get("parent_addr", ""))
+            if of_card is not None and (of_card.condition != "unusable" or of_card.code == "off_bus"):
+                found.setdefault(address, of_card)
+            for companion in companions_of(address, reports):
+                if companion in allowed and companion in problems:
+                    found.setdefault(address, problems[companion])
     return found
 
 

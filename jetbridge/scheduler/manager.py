@@ -204,11 +204,12 @@ class SchedulerManager:
         """Give a start without GPUs the largest size that fits now, if possible on its own host, or else the smallest."""
         sized = [replace(request, specs=[spec]) for spec in small_size.choices(request.specs[0])]
         elsewhere = None
-        for each in sized if len(sized) > 1 else ():
-            if selections := self._try(each).selections:
-                if selections[0].host == each.specs[0].home:
-                    return each
-                elsewhere = elsewhere or each
+        if len(sized) > 1:
+            for each in sized:
+                if selections := self._try(each).selections:
+                    if selections[0].host == each.specs[0].home:
+                        return each
+                    elsewhere = elsewhere or each
         return elsewhere or sized[-1]
 
     def _move_request(

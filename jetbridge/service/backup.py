@@ -158,11 +158,12 @@ def _collect(
         manifest.left_out.append("configuration, users and keys (none are known; give --config-file)")
     if images is None:
         manifest.left_out.append("image data (add --with-images)")
-    for path in sorted(images.glob("????????-????-????-????-????????????")) if images else ():
-        progress(f"reading image {path.name}")
-        add(path, IMAGE, path)
-        if (note := notes.path_of(path)).exists():
-            add(note, IMAGE_NOTE, note)
+    if images:
+        for path in sorted(images.glob("????????-????-????-????-????????????")):
+            progress(f"reading image {path.name}")
+            add(path, IMAGE, path)
+            if (note := notes.path_of(path)).exists():
+                add(note, IMAGE_NOTE, note)
     return manifest, sources
 
 

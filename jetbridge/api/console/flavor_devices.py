@@ -29,9 +29,10 @@ def choices(services: ApiServices) -> Iterator[DeviceChoice]:
     for resource_class in sorted({each.resource_class for each in names.models if each.kind == VGPU}):
         (model,) = names.of_groups([RequestGroup("", {resource_class: 1})])
         yield DeviceChoice(label=f"{model} (vGPU)", key=f"resources:{resource_class}", value="", counted=True)
-    for profile in services.accelerators.profiles() if services.accelerators else ():
-        devices = names.of_groups(request_groups(profile.groups)[0])
-        label = ", ".join(f"{count} × {model}" for model, count in devices.items())
-        yield DeviceChoice(
-            label=f"{label} (device profile {profile.name})", key=PROFILE, value=profile.name, counted=False
-        )
+    if services.accelerators:
+        for profile in services.accelerators.profiles():
+            devices = names.of_groups(request_groups(profile.groups)[0])
+            label = ", ".join(f"{count} × {model}" for model, count in devices.items())
+            yield DeviceChoice(
+                label=f"{label} (device profile {profile.name})", key=PROFILE, value=profile.name, counted=False
+            )

@@ -166,11 +166,12 @@ def _items_of_disk(call: Call, disk: UnusedDisk) -> Iterator[Item]:
     with suppress(Conflict, Invalid, NotFound):
         item = replace(item, risks=recovery.recover(call, disk, recovery.Choices(dry_run=True)).review.risks)
     yield item
-    for device in server.attached_volumes if server and disk.guest else ():
-        if device.volume_id not in disk.volumes and not device.boots:
-            yield Item(
-                "server", item.id, item.name, Change.DETACHED, disk.host, volume=device.volume_id, risks=item.risks
-            )
+    if server and disk.guest:
+        for device in server.attached_volumes:
+            if device.volume_id not in disk.volumes and not device.boots:
+                yield Item(
+                    "server", item.id, item.name, Change.DETACHED, disk.host, volume=device.volume_id, risks=item.risks
+                )
 
 
 def _items_of_host(call: Call, host: str, report: Payload) -> Iterator[Item]:

@@ -452,8 +452,9 @@ def retire_hosts(database: Database, client: PlacementClient, only: Iterable[int
             logger.warning("Could not delete provider %s of a removed host from Placement: %s", record.name, error)
             continue
         database.write(partial(providers.forget, uuids=[record.uuid]))
-    for node_id in {record.compute_node_id for record in selected} if complete else ():
-        database.write(partial(providers.forget_report, compute_node_id=node_id))
+    if complete:
+        for node_id in {record.compute_node_id for record in selected}:
+            database.write(partial(providers.forget_report, compute_node_id=node_id))
     return complete
 
 

@@ -70,10 +70,11 @@ class VolumeSteps:
 
     def create_before_wait(self, job: Job) -> None:
         """Create a new server's volumes in Cinder before it joins the queue, while the user's token is still at hand."""
-        for device in job.server.attached_volumes if self.in_cinder else ():
-            if device.source is not None and device.volume_id is None:
-                volume = self._traced(job).create(job.context, device.source)
-                self._attachments(job).save(replace(device, volume_id=volume.id), "volume_id")
+        if self.in_cinder:
+            for device in job.server.attached_volumes:
+                if device.source is not None and device.volume_id is None:
+                    volume = self._traced(job).create(job.context, device.source)
+                    self._attachments(job).save(replace(device, volume_id=volume.id), "volume_id")
 
     def _create(self, job: Job, device: BlockDevice) -> Volume:
         if device.volume_id is not None:

@@ -131,11 +131,12 @@ def _without_devices(spec: RequestSpec, host: HostPlatform) -> Machine:
 def _predicted_devices(state: HostState, spec: RequestSpec, packing: bool) -> Iterator[DeviceFacts]:
     cards: dict[tuple[str, bool], CardBars] = {(each.address, each.of_vfs): each for each in state.platform.cards}
     fitted = predict_fit(state, spec, packing) if spec.pci_requests else None
-    for take in fitted.choice.taken if fitted else ():
-        pool, is_vf = take.pool, take.pool.dev_type in VIRTUAL
-        card = cards.get((pool.address, is_vf))
-        facts = card.facts if card else DeviceFacts(switch=pool.places.get(Level.SWITCH))
-        yield from [facts if is_vf else replace(facts, card=slot_of(pool.address))] * take.count
+    if fitted:
+        for take in fitted.choice.taken:
+            pool, is_vf = take.pool, take.pool.dev_type in VIRTUAL
+            card = cards.get((pool.address, is_vf))
+            facts = card.facts if card else DeviceFacts(switch=pool.places.get(Level.SWITCH))
+            yield from [facts if is_vf else replace(facts, card=slot_of(pool.address))] * take.count
     for before, after in zip(state.inventories, inventories_after(state.inventories, spec), strict=True):
         address = address_of(before.name) or before.name
         card = cards.get((address, True)) or cards.get((address, False))

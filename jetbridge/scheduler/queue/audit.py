@@ -68,13 +68,14 @@ def _holders(view: QueueView) -> Iterator[_Finding]:
     """Report the servers that have outlasted an end on which a request or a reservation may count."""
     state, seen = view.state, set()
     allowed = timedelta(seconds=state.rules.turnover) + MARGIN
-    for holder in state.holders if state.waiting or state.reservations else ():
-        member = view.servers.members.get(holder.server) if holder.reservation else None
-        end = min(holder.ends or datetime.max, member.until if member else datetime.max)
-        if holder.flavor and end != datetime.min and end < state.now - allowed and holder.server not in seen:
-            seen.add(holder.server)
-            text = f"still holds devices that were due {_since(view, end)} ago. `jetbridge journey {holder.server}` shows its task"
-            yield holder.host, f"server {holder.server}", text, holder.leaving or view.models[holder.host].host.down
+    if state.waiting or state.reservations:
+        for holder in state.holders:
+            member = view.servers.members.get(holder.server) if holder.reservation else None
+            end = min(holder.ends or datetime.max, member.until if member else datetime.max)
+            if holder.flavor and end != datetime.min and end < state.now - allowed and holder.server not in seen:
+                seen.add(holder.server)
+                text = f"still holds devices that were due {_since(view, end)} ago. `jetbridge journey {holder.server}` shows its task"
+                yield holder.host, f"server {holder.server}", text, holder.leaving or view.models[holder.host].host.down
 
 
 def _requests(conn: Connection, view: QueueView) -> Iterator[_Finding]:

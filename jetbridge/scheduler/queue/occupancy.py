@@ -182,8 +182,9 @@ class HostOccupancy:
         # A build's I/O is temporary.
         after = replace(consumed(state, spec, packing), io_ops=state.io_ops)
         devices, names = Counter[str](), {pool_key(pool): name for name, pool in hardware.pci.items()}
-        for take in fitted.choice.taken if fitted else ():
-            devices[names[pool_key(take.pool)]] += take.count
+        if fitted:
+            for take in fitted.choice.taken:
+                devices[names[pool_key(take.pool)]] += take.count
         for card, before, left in zip(hardware.cards, state.inventories, after.inventories, strict=True):
             devices[card] += before.free - left.free
         flavor, topology = spec.flavor, fitted.guest if fitted else None

@@ -53,9 +53,10 @@ def drive_pools(
     """Return the pools of drives. ``names`` has the pool of each PCI device's key."""
     pools = {names[pool_key(each)] for each in devices if is_drive(each.extra_info.get("class"))}
     by_address = {card.name: name for name, card in cards.items() if card.kind == ACCELERATOR}
-    for each in accelerators.of_host(conn, node) if by_address else ():
-        if each.device_type == "SSD" and each.address in by_address:
-            pools.add(by_address[each.address])
+    if by_address:
+        for each in accelerators.of_host(conn, node):
+            if each.device_type == "SSD" and each.address in by_address:
+                pools.add(by_address[each.address])
     return frozenset(pools)
 
 

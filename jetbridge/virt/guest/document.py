@@ -33,10 +33,11 @@ def roms_of(xml: str) -> dict[str, str]:
 def _functions_of(xml: str) -> list[PciHostdev]:
     devices = mapping.read(xml).find("devices")
     found = []
-    for element in devices if devices is not None else ():
-        kind = (element.tag, element.get("mode"), element.get("type"))
-        if kind == ("hostdev", "subsystem", "pci") or kind == ("interface", None, "hostdev"):
-            found.append(mapping.parse(PciHostdev, element))
+    if devices is not None:
+        for element in devices:
+            kind = (element.tag, element.get("mode"), element.get("type"))
+            if kind == ("hostdev", "subsystem", "pci") or kind == ("interface", None, "hostdev"):
+                found.append(mapping.parse(PciHostdev, element))
     return found
 
 

@@ -148,10 +148,11 @@ def host_backed_paths(xml: str) -> tuple[str, ...]:
     """Return the host interfaces (macvtap) and vDPA character devices that a domain uses. Their functions are in use."""
     devices = mapping.read(xml).find("devices")
     found = []
-    for element in devices.iterchildren("interface") if devices is not None else ():
-        source = element.find("source")
-        if source is not None and element.get("type") in ("direct", "vdpa") and source.get("dev"):
-            found.append(str(source.get("dev")))
+    if devices is not None:
+        for element in devices.iterchildren("interface"):
+            source = element.find("source")
+            if source is not None and element.get("type") in ("direct", "vdpa") and source.get("dev"):
+                found.append(str(source.get("dev")))
     return tuple(found)
 
 

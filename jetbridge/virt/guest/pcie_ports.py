@@ -33,10 +33,11 @@ def is_pcie(root: Element) -> bool:
 
 def add_ports(root: Element, count: int) -> None:
     """Append the ports, so that no device moves."""
-    for devices in root.findall("devices") if count > 0 else ():
-        if devices.find("controller[@model='pcie-root']") is None:
-            devices.append(mapping.read("<controller type='pci' index='0' model='pcie-root'/>"))
-        devices.extend([mapping.read("<controller type='pci' model='pcie-root-port'/>") for _ in range(count)])
+    if count > 0:
+        for devices in root.findall("devices"):
+            if devices.find("controller[@model='pcie-root']") is None:
+                devices.append(mapping.read("<controller type='pci' index='0' model='pcie-root'/>"))
+            devices.extend([mapping.read("<controller type='pci' model='pcie-root-port'/>") for _ in range(count)])
 
 
 def free_ports(root: Element) -> int:

@@ -269,10 +269,11 @@ def _members(state: NetworkState, rules: Mapping[str, Sequence[FilterRule]]) -> 
     members: dict[str, list[str]] = {
         rule.remote_group: [] for each in rules.values() for rule in each if rule.remote_group
     }
-    for address, member in state.directory.items() if members else ():
-        for group in member.groups:
-            if group in members:
-                members[group].append(address)
+    if members:
+        for address, member in state.directory.items():
+            for group in member.groups:
+                if group in members:
+                    members[group].append(address)
     return {f"members_{_name(group)}": frozenset(addresses) for group, addresses in members.items()}
 
 

@@ -45,8 +45,9 @@ class Store:
             # The next save replaces the file, whose last line a crash may have cut off.
             self._state, self._read_from, self._updates = None, identity, MAX_UPDATES
             try:
-                for line in self._file.read_bytes().splitlines() if identity else ():
-                    self._state = updated(self._state, from_json(NetworkUpdate, json.loads(line)))
+                if identity:
+                    for line in self._file.read_bytes().splitlines():
+                        self._state = updated(self._state, from_json(NetworkUpdate, json.loads(line)))
             except ValueError:
                 logger.warning("%s is damaged. Using what precedes the damage until the next update", self._file)
         return self._state

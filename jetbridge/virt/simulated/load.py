@@ -39,9 +39,10 @@ class SimulatedLoad(GuestLoad):
         """Simulate a guest that writes to the reporter's port. Without that port, the text is lost."""
         with self._machine.lock:
             xml = self._machine.state.domains[name].live_xml
-        for channel in parse_xml(xml).findall("devices/channel[@type='file']") if xml else ():
-            if channel.find(f"target[@name='{PORT}']") is not None:
-                write(Path(channel.findall("source")[0].get("path", "")), os.O_APPEND, text)
+        if xml:
+            for channel in parse_xml(xml).findall("devices/channel[@type='file']"):
+                if channel.find(f"target[@name='{PORT}']") is not None:
+                    write(Path(channel.findall("source")[0].get("path", "")), os.O_APPEND, text)
 
     def _running(self) -> dict[str, Counters]:
         with self._call("domain_stats"), self._machine.lock:

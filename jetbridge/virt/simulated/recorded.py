@@ -32,10 +32,16 @@ def write_sysfs(documents: Sequence[str], files: HostFiles) -> str:
             off_bus=not state.responds,
             vgpu_type=vendor_number(current_type(address, files) or ""),
         )
-        for offer in parents[address].offers if address in parents else ():
-            _add(
-                function, parents[address].kind, id=offer.type, name=offer.name, free=offer.available, limit=offer.limit
-            )
+        if address in parents:
+            for offer in parents[address].offers:
+                _add(
+                    function,
+                    parents[address].kind,
+                    id=offer.type,
+                    name=offer.name,
+                    free=offer.available,
+                    limit=offer.limit,
+                )
     return etree.tostring(root, encoding="unicode", pretty_print=True)
 
 

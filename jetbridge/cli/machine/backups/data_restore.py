@@ -240,12 +240,13 @@ class DataRestore:
     def _name_projects_without_users(self, plan: Plan) -> None:
         """The users are those of the nightly backup. The service knows a project's name only while it has a user."""
         newer = {each.id: each for each in plan.items if each.is_newer}
-        for subject in self.client.backups.show()["backups"] if newer else ():
-            if (item := newer.get(subject["id"])) and subject["project_name"] == subject["project_id"]:
-                project = item.snapshot.tags.get("project_name")
-                if project is not None and project != subject["project_id"]:
-                    command = f"jetbridge user add NAME --project {shlex.quote(project)} --invite"
-                    self._warn(_subject(item), f"is in a project that has no user. Add its owner again: {command}")
+        if newer:
+            for subject in self.client.backups.show()["backups"]:
+                if (item := newer.get(subject["id"])) and subject["project_name"] == subject["project_id"]:
+                    project = item.snapshot.tags.get("project_name")
+                    if project is not None and project != subject["project_id"]:
+                        command = f"jetbridge user add NAME --project {shlex.quote(project)} --invite"
+                        self._warn(_subject(item), f"is in a project that has no user. Add its owner again: {command}")
 
 
 def _subject(each: Item | Record) -> Subject:

@@ -128,13 +128,14 @@ class Night:
             self._problem(damage)
         last = {each.subject: each for each in snapshots if each.is_complete or each.is_damaged}
         good = {each.subject: each for each in snapshots if each.is_good}
-        for subject in self.reports.subjects() if damage else ():
-            key = subject["id"]
-            if key in last and last[key].is_damaged:
-                earlier = good.get(key)
-                fallback = f"The last good one is {earlier.label}" if earlier else "It has no good one"
-                text = f"Its last backup is damaged. {fallback}. Run `jetbridge backups repair`"
-                self._record(subject, text, good_at=earlier and earlier.time.isoformat())
+        if damage:
+            for subject in self.reports.subjects():
+                key = subject["id"]
+                if key in last and last[key].is_damaged:
+                    earlier = good.get(key)
+                    fallback = f"The last good one is {earlier.label}" if earlier else "It has no good one"
+                    text = f"Its last backup is damaged. {fallback}. Run `jetbridge backups repair`"
+                    self._record(subject, text, good_at=earlier and earlier.time.isoformat())
         return snapshots
 
     def _open(self) -> None:

@@ -204,11 +204,12 @@ def described(planned: Plan, inventory: Inventory, manifests: Mapping[str, archi
 
     def completed(item: Item) -> Item:
         manifest, name, size_gb = manifests.get(item.snapshot.id), item.name, 0
-        for member in manifest.files if manifest else ():
-            if member.volume and archive.volume_id_of(member) == item.id:
-                name, size_gb = name or member.volume.name, member.volume.size_gb
-            elif member.role == "root" and item.kind is Kind.SERVER:
-                size_gb = -(-member.virtual_size // GIB)
+        if manifest:
+            for member in manifest.files:
+                if member.volume and archive.volume_id_of(member) == item.id:
+                    name, size_gb = name or member.volume.name, member.volume.size_gb
+                elif member.role == "root" and item.kind is Kind.SERVER:
+                    size_gb = -(-member.virtual_size // GIB)
         return replace(item, name=name, differences=tuple(differences(item, manifest, size_gb)))
 
     return replace(planned, items=[completed(each) for each in planned.items])

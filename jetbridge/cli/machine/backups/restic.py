@@ -283,13 +283,14 @@ class Repository:
     def data_in(self, packs: Collection[str]) -> dict[str, set[str]]:
         """Return the data blobs of those packs that have any. The index knows them, also if a pack is cut off or gone."""
         blobs, unseen = {}, set(packs)
-        for index in self.listed("index") if packs else ():
-            for pack in json.loads(self._run("cat", "index", "--no-lock", "--quiet", index))["packs"] or ():
-                if pack["id"] in unseen:
-                    unseen.remove(pack["id"])
-                    blobs[pack["id"]] = {each["id"] for each in pack["blobs"] if each["type"] == "data"}
-            if not unseen:
-                break
+        if packs:
+            for index in self.listed("index"):
+                for pack in json.loads(self._run("cat", "index", "--no-lock", "--quiet", index))["packs"] or ():
+                    if pack["id"] in unseen:
+                        unseen.remove(pack["id"])
+                        blobs[pack["id"]] = {each["id"] for each in pack["blobs"] if each["type"] == "data"}
+                if not unseen:
+                    break
         return {pack: ids for pack, ids in blobs.items() if ids}
 
     def touched_by(self, blobs: Collection[str]) -> set[str]:

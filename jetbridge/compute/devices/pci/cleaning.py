@@ -54,9 +54,10 @@ def clean_waiting(host: AgentHost, background: Background, changed: Callable[[],
 
     if orphaned:
         functions = host.database.write(release_orphans)
-    for address in used.due(functions) if host.settings.pci_cleaner else ():
-        if address not in last_cleanings or last_cleanings[address].state in (DONE, INTERRUPTED):
-            _start_cleaner(host, node.id, address, background, changed, requested=False)
+    if host.settings.pci_cleaner:
+        for address in used.due(functions):
+            if address not in last_cleanings or last_cleanings[address].state in (DONE, INTERRUPTED):
+                _start_cleaner(host, node.id, address, background, changed, requested=False)
 
 
 def clean(host: AgentHost, address: str, background: Background, changed: Callable[[], None], *, by_hand: bool) -> str:

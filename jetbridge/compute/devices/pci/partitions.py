@@ -91,10 +91,11 @@ def deactivate(host: AgentHost, server_uuid: str) -> None:
 
 
 def reconcile(host: AgentHost) -> None:
-    for uuid in set(_recorded_activations(host).values()) if host.fabric_manager else ():
-        with host.locks.try_hold(uuid) as free:
-            if free:
-                deactivate(host, uuid)
+    if host.fabric_manager:
+        for uuid in set(_recorded_activations(host).values()):
+            with host.locks.try_hold(uuid) as free:
+                if free:
+                    deactivate(host, uuid)
 
 
 def findings(host: AgentHost, view: HostView) -> Iterator[AuditFinding]:

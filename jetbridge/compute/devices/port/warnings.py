@@ -44,8 +44,9 @@ def review(host: AgentHost) -> None:
     """Repeat the checks that have found something. Raises ``NetworkServiceFailed``."""
     if guest_warnings.on_host(host, _CHANGED_TYPE):
         guest_warnings.record_for_host(host, _CHANGED_TYPE, _changed_types(host))
-    for uuid in guest_warnings.on_host(host, _INACTIVE) if host.neutron else ():
-        record_inactive(host, uuid, inactive_ports(host, uuid))
+    if host.neutron:
+        for uuid in guest_warnings.on_host(host, _INACTIVE):
+            record_inactive(host, uuid, inactive_ports(host, uuid))
 
 
 def record_mac(host: AgentHost, server_uuid: str, nic: NetworkRequest, *, is_unknown: bool) -> None:
