@@ -1,5 +1,7 @@
 """``backups restore SERVER`` needs only disk space. The new server then starts, waits or stays stopped, as any would."""
 
+import os
+
 import pytest
 
 from tests.system.backups import nightly as nightly
@@ -44,6 +46,21 @@ def test_while_all_gpus_are_busy_the_command_restores_the_data_and_says_how_to_r
     assert (copy.wait_stable(), copy.read(), Volume.of(copy)[0].read_in(copy)) == ("ACTIVE", "vm", "weights")
     assert [len(each.devices) for each in (guest, other, copy)] == [1, 1, 0]
     check_audit(cloud)
+
+
+@pytest.mark.slow
+def test_a_restore_by_name_shows_the_project_and_asks_on_a_terminal(nightly, monkeypatch):
+    guest = nightly.boot("vm")
+    nightly.set_up()
+    nightly("run", "vm")
+    keyboard, terminal = os.openpty()
+    with open(keyboard, "wb", buffering=0) as typed, open(terminal) as stdin:
+        monkeypatch.setattr("sys.stdin", stdin)
+        typed.write(b"\n")
+        assert f"{guest.id} of project " in nightly("restore", "vm", code=1)
+        assert nightly.cloud.sql("SELECT count(*) FROM instances") == [(1,)]
+        nightly("restore", "vm", "--yes")
+    assert nightly.cloud.sql("SELECT count(*) FROM instances") == [(2,)]
 
 
 @pytest.mark.slow

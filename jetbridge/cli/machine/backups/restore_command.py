@@ -11,7 +11,8 @@ import typer
 from jetbridge.cli.machine.backups.options import Location, PasswordFile, Root, StateDir
 from jetbridge.cli.shared.failures import FAILURE, USAGE, CliError
 from jetbridge.cli.shared.options import Json, Password, User
-from jetbridge.cli.shared.output import note, print_json
+from jetbridge.cli.shared.output import cell, note, print_json
+from jetbridge.cli.shared.prompts import agrees
 from jetbridge.client.locations import SYSTEM
 
 if TYPE_CHECKING:
@@ -48,7 +49,7 @@ def restore(
     share: Annotated[list[str] | None, typer.Option(help="A share to mount; repeatable. Default: none.")] = None,
     repository: Location = None,
     password_file: PasswordFile = None,
-    yes: Annotated[bool, typer.Option("--yes", "-y", help="With --all, do not ask for confirmation.")] = False,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask for confirmation.")] = False,
     as_json: Json = False,
     root: Root = SYSTEM,
     state_dir: StateDir = None,
@@ -93,7 +94,7 @@ def restore(
         )
     with opened(root, state_dir, user, password) as site:
         if not everything:
-            _restore_one(site, site.repository(repository, password_file), str(server), snapshot, options, as_json)
+            _restore_one(site, site.repository(repository, password_file), str(server), snapshot, options, yes, as_json)
             return
         source = file or site.repository(repository, password_file)
         with site.exclusive():
@@ -101,7 +102,7 @@ def restore(
 
 
 def _restore_one(
-    site: Site, source: Repository, key: str, prefix: str | None, options: dict[str, Any], as_json: bool
+    site: Site, source: Repository, key: str, prefix: str | None, options: dict[str, Any], yes: bool, as_json: bool
 ) -> None:
     from jetbridge.cli.machine.backups import choice, clock
     from jetbridge.cli.machine.backups.restic import local_time, worth_reading
@@ -115,7 +116,10 @@ def _restore_one(
     if chosen.tags["kind"] == Kind.CONTROL_PLANE:
         raise CliError("the control plane is restored only with --all, on a new installation", USAGE)
     owner = {} if "project" in options else {"project": chosen.tags["project_id"], "user": chosen.tags["user_id"]}
-    note(f"restoring the backup of {local_time(chosen.time)}")
+    project = cell(chosen.tags.get("project_name") or chosen.tags["project_id"])
+    note(f"restoring the backup of {local_time(chosen.time)}, which holds {subject} of project {project}")
+    if key != subject and not agrees("Continue with that backup?", yes, default=False):  # a name can be any project's
+        raise CliError("nothing was restored")
     client, options = site.connect(), {**owner, **options, "restore": "true", "origin": subject}
     with source.reading(chosen) as chunks:
         check_import(client, options, head := b"".join(islice(chunks, 2)))  # long enough for any manifest
