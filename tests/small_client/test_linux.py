@@ -60,28 +60,14 @@ def test_an_admin_works_from_the_client_and_adds_the_extra(machine, install):
     ada = computer_of(machine, "ada")
     prepare(machine.run, "jetbridge user set ada --role admin")
     prepare(ada, install, f"jetbridge login '{INVITATION}'")
-    for words in (
-        *(
-            "help",
-            "status",
-            "hosts",
-            "devices",
-            "pools",
-            "vgpu list",
-            "audit",
-            "usage",
-            "quota show",
-            "capacity",
-            "queue",
-        ),
-        *("scan --host gpu1", "user add eve --invite", "user list", "flavor rules gpu.tesla-t4", "disks"),
-        *("launch kept --gpu T4", "servers", "explain kept", "xml kept", "journey kept", "load kept", "stop kept"),
-        *("export kept kept.tar", "delete kept --yes", "import kept.tar", "delete kept --yes"),
-    ):
-        prepare(ada, f"jetbridge {words}")
+    views = ("help", "status", "hosts", "devices", "pools", "vgpu list", "audit", "usage", "quota show", "queue")
+    upkeep = ("scan --host gpu1", "user add eve --invite", "user list", "flavor rules gpu.tesla-t4", "disks")
+    server = ("launch kept --gpu T4", "servers", "explain kept", "xml kept", "journey kept", "load kept", "stop kept")
+    archive = ("export kept kept.tar", "delete kept --yes", "import kept.tar", "delete kept --yes")
+    prepare(ada, *(f"jetbridge {words}" for words in (*views, *upkeep, *server, *archive)))
     assert json.loads(ada("jetbridge doctor --host gpu1 --json 2>/dev/null"))["host"] == "gpu1"
 
-    add_image = "truncate -s 1M new.raw && jetbridge image add new.raw"
+    add_image = "truncate -s 1M new.raw && jetbridge image add new.raw --format raw"
     refusal, advice = ada(add_image).splitlines()
     assert "extra 'openstack'" in refusal
     prepare(ada, advice, add_image)

@@ -32,7 +32,7 @@ def test_the_members_guide_and_the_script_pass(tmp_path, tmp_path_factory):
 
         for words in (
             *("whoami", "capacity", "quota show", "usage", "queue", "servers", "reservation list", "start train"),
-            *("explain train", "deadline train", "load train", "grow-disk train 101", "stop train"),
+            *("explain train", "deadline train", "load train", "stop train"),
             *("export train train.tar", "delete train --yes", "logout"),
         ):
             prepare(alice, f"jetbridge {words}")

@@ -1,7 +1,9 @@
 """The routes behind a server's page in the web console: its revision, its limits, the client and the manual."""
 
+import io
 import subprocess
 import sys
+import zipfile
 from urllib.parse import urljoin, urlsplit
 
 import lxml.html
@@ -57,7 +59,7 @@ def test_a_flavor_shows_its_limits_and_the_list_shows_the_deadline(cloud):
 
 
 @pytest.mark.slow
-def test_pip_installs_the_client_that_the_console_offers(cloud, tmp_path):
+def test_pip_installs_the_full_wheel(cloud, tmp_path):
     wheel, target = tmp_path / get(cloud, "console/client").json()["wheel"], tmp_path / "laptop"
     wheel.write_bytes(get(cloud, "console/client/wheel").content)
     options = ["--no-index", "--no-deps", "--no-compile", "--target", target]
@@ -66,6 +68,18 @@ def test_pip_installs_the_client_that_the_console_offers(cloud, tmp_path):
     shown = subprocess.run([target / "bin/jetbridge", "--help"], env=environment, capture_output=True, text=True)
     assert "login" in shown.stdout
     assert (target / "jetbridge/api/console/docs/index.md").is_file()
+
+
+@pytest.mark.slow
+def test_the_small_wheel_has_the_full_wheels_files_without_the_services_libraries(cloud):
+    small, full = (
+        zipfile.ZipFile(io.BytesIO(get(cloud, f"{each}/wheel").content)) for each in ("client", "console/client")
+    )
+    assert small.namelist() == full.namelist()
+    [metadata] = (name for name in small.namelist() if name.endswith(".dist-info/METADATA"))
+    assert b"Requires-Dist: typer" in small.read(metadata)
+    assert b"Requires-Dist: openstack-placement" not in small.read(metadata)
+    assert b"Requires-Dist: openstack-placement" in full.read(metadata)
 
 
 def test_the_client_is_not_made_from_the_leftovers_of_a_build(cloud, tmp_path, monkeypatch):
