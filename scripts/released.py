@@ -1,11 +1,13 @@
 """Writes tests/data/released.txt, the list of what each release offered to programs. Needs the Git history.
 
-After a release, add its commit to ``RELEASES`` and run `.venv/bin/python -m scripts.released`.
+After a release, add its commit to ``RELEASES`` and run `.venv/bin/python -m scripts.released`. To record the
+fields of its results, also list some of its tests in tests/data/released-COMMIT-tests.txt. Start from the last list.
 """
 
 from __future__ import annotations
 
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -20,7 +22,7 @@ HEADER = f"# What the releases {', '.join(RELEASES)} offered to programs. Genera
 
 
 def offered_by(commit: str) -> list[str]:
-    wanted = ["git", "archive", commit, "jetbridge", "examples", "Makefile"]
+    wanted = ["git", "archive", commit]
     archive = subprocess.run(wanted, cwd=PROJECT, stdout=subprocess.PIPE, check=True).stdout
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(["tar", "-x"], input=archive, cwd=folder, check=True)
@@ -28,9 +30,29 @@ def offered_by(commit: str) -> list[str]:
         if commit == RELEASES[0]:  # the only release that needs this package
             install = [sys.executable, "-m", "uv", "pip", "install", "--quiet", "--target", folder, "httptools"]
             subprocess.run(install, check=True)
-        lister = [PROJECT / "scripts/offline", sys.executable, "-P", PROJECT / "scripts/interface.py"]
-        environment = {**os.environ, "PYTHONPATH": folder}
-        return subprocess.check_output(lister, cwd=folder, env=environment, text=True).splitlines()
+        return _run_in(Path(folder), "interface.py").splitlines() + _result_fields(commit, Path(folder))
+
+
+def _result_fields(commit: str, source: Path) -> list[str]:
+    listed = LIST.with_name(f"released-{commit}-tests.txt")
+    if not listed.exists():
+        return []
+    tests = [line for line in listed.read_text().splitlines() if not line.startswith("#")]
+    tour = "tests/system/test_result_tour.py"
+    shutil.copy(PROJECT / "scripts/result_tour.py", source / tour)
+    # The access table has a row for every route, also for those of OpenStack's APIs.
+    _run_in(source, "result_fields.py", "fields.txt", tour, *tests, "-k", "jetbridge/v1 or not test_routes.py")
+    return (source / "fields.txt").read_text().splitlines()
+
+
+def _run_in(source: Path, script: str, *arguments: str) -> str:
+    """Run one of today's scripts on a release's code, and return its output."""
+    command = [PROJECT / "scripts/offline", sys.executable, "-P", PROJECT / "scripts" / script, *arguments]
+    environment = {**os.environ, "PYTHONPATH": str(source)}
+    finished = subprocess.run(command, cwd=source, env=environment, stdout=subprocess.PIPE, text=True)
+    if finished.returncode:
+        sys.exit(f"{script} failed:\n{finished.stdout}")
+    return finished.stdout
 
 
 def split_parameters(words: Sequence[str]) -> tuple[list[str], list[str]]:

@@ -13,6 +13,8 @@ from jetbridge.config.settings import Settings
 from jetbridge.model.constraints import Constraints
 from jetbridge.model.volume_copy import VolumePlace
 from scripts import interface
+from scripts.console_types import result_schemas
+from scripts.reference import openapi_document
 from scripts.released import HEADER, LIST, PROJECT, split_parameters
 
 FIRST_LINE, *ENTRIES = LIST.read_text().splitlines()
@@ -25,12 +27,33 @@ def test_the_list_is_that_of_all_releases():
     assert FIRST_LINE == HEADER, "run `.venv/bin/python -m scripts.released`"
 
 
+def declared_fields(schema, views, path=""):
+    """List the paths of a view's fields, in the notation of scripts/result_fields.py."""
+    if "$ref" in schema:
+        schema = views[schema["$ref"].rpartition("/")[2]]
+    for alternative in schema.get("anyOf", ()):
+        yield from declared_fields(alternative, views, path)
+    for keyword, step in (("items", "[]"), ("additionalProperties", "{}")):
+        if isinstance(schema.get(keyword), dict):
+            yield from declared_fields(schema[keyword], views, path + step)
+    for name, field in schema.get("properties", {}).items():
+        yield f"{path}.{name}"
+        yield from declared_fields(field, views, f"{path}.{name}")
+
+
+def result_fields():
+    document = openapi_document()
+    for route, schema in result_schemas(document):
+        yield from (f"field {route} {field}" for field in declared_fields(schema, document["components"]["schemas"]))
+
+
 @pytest.mark.parametrize(
     ("kinds", "offered"),
     [
         pytest.param(("command", "argument", "flag"), interface.commands, id="commands"),
         pytest.param(("option",), interface.configuration_options, id="options"),
         pytest.param(("route", "query", "action"), lambda: interface.routes(unserved_app().routes), id="routes"),
+        pytest.param(("field",), result_fields, id="fields"),
         pytest.param(("make",), lambda: interface.make_targets(PROJECT), id="make"),
     ],
 )
