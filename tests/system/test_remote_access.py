@@ -234,7 +234,7 @@ def test_logout_undoes_login_and_names_the_way_back(machine, clouds, jetbridge, 
     clouds.unlink()
     jetbridge(*again, typed="my secret\n")
     clouds.write_text(clouds.read_text().replace("    jetbridge_login: created\n", ""))  # as earlier releases wrote it
-    jetbridge("logout")
+    assert json.loads(jetbridge("logout", "--json"))["removed"] == "cloud"
     assert list(clouds.parent.iterdir()) == []
 
 

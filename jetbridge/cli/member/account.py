@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 import typer
 
@@ -54,6 +54,7 @@ def logout(
         typer.Option("--cloud", help="Name of the entry in clouds.yaml.", show_default="OS_CLOUD, or jetbridge"),
     ] = None,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
+    as_json: Json = False,
 ) -> None:
     """Remove your login from this computer.
 
@@ -67,12 +68,20 @@ def logout(
     clouds, name = OwnClouds.find(), cloud or selected_cloud(None)
     if clouds.belongs_to_installation():
         raise CliError(f"{clouds.path} is the installation's own clouds.yaml, which `jetbridge logout` never changes")
+    removed, report = _log_out(clouds, name, yes)
+    if as_json:
+        print_json({"cloud": name, "file": str(clouds.path), "removed": removed})
+        return
+    typer.echo(report)
+    _name_other_logins(clouds)
+
+
+def _log_out(clouds: OwnClouds, name: str, yes: bool) -> tuple[Literal["cloud", "password"] | None, str]:
+    """Return what was removed, and a report for the user."""
     entry = clouds.read().get(name)
     auth = entry.get("auth") if isinstance(entry, Mapping) else None
     if not entry or not isinstance(auth, Mapping) or "password" not in auth:
-        typer.echo(f"{clouds.path} has no password for the cloud {name}, so nothing was changed")
-        _name_other_logins(clouds)
-        return
+        return None, (f"{clouds.path} has no password for the cloud {name}, so nothing was changed")
     origin = clouds.origin_of(entry)
     if origin is None:
         raise CliError(
@@ -83,16 +92,14 @@ def logout(
         raise CliError("nothing was changed")
 
     fingerprint = clouds.pinned_fingerprint(entry)
+    again = f"To log in again:\n  {_login_command(name, auth, fingerprint)}"
     if origin == CREATED and entry.keys() <= _LOGIN_KEYS and auth.keys() <= _LOGIN_AUTH_KEYS:
         clouds.remove(name)
         if fingerprint:
             _remove_if_unused(Path(entry["cacert"]))
-        typer.echo(f"logged out {user}; removed the cloud {name} from {clouds.path}")
-    else:
-        clouds.remove(name, "auth", "password")
-        typer.echo(f"logged out {user}; removed only the password from {clouds.path}, since {name} has your settings")
-    typer.echo(f"To log in again:\n  {_login_command(name, auth, fingerprint)}")
-    _name_other_logins(clouds)
+        return "cloud", f"logged out {user}; removed the cloud {name} from {clouds.path}\n{again}"
+    clouds.remove(name, "auth", "password")
+    return "password", f"logged out {user}; removed only the password from your cloud {name} in {clouds.path}\n{again}"
 
 
 def _remove_if_unused(authority: Path) -> None:
