@@ -178,7 +178,7 @@ def test_completion_offers_every_status_and_condition() -> None:
 
 def test_device_counts_are_shown_in_lifecycle_order(capsys: pytest.CaptureFixture[str]) -> None:
     host = {
-        **dict.fromkeys(("host", "state", "status", "servers", "probe_error")),
+        **dict.fromkeys(("host", "state", "status", "servers", "probe_error", "space")),
         **dict.fromkeys(("vcpus_used", "vcpus", "memory_mb_used", "memory_mb", "disk_gb_used", "disk_gb"), 0),
         "forced_down": True,
         "disabled_reason": "fan",
@@ -215,7 +215,7 @@ def test_status_distinguishes_stopped_services_from_timed_out_ones(capsys: pytes
 
 def test_pools_show_configured_tags_but_not_the_default_one(capsys: pytest.CaptureFixture[str]) -> None:
     pool = dict.fromkeys(("host", "vendor_id", "product_id", "dev_type", "numa_node", "address", "count"))
-    pool |= {"count": 1, "tags": {"remote_managed": "false", "physical_network": "net1"}}
+    pool |= {"count": 1, "product_name": None, "tags": {"remote_managed": "false", "physical_network": "net1"}}
     with fixed_response_server(200, json.dumps({"pools": [pool]}).encode()) as (url, _):
         assert run(["pools", "--url", url]) == 0
     shown = capsys.readouterr().out
@@ -225,6 +225,7 @@ def test_pools_show_configured_tags_but_not_the_default_one(capsys: pytest.Captu
 
 def test_pools_that_differ_only_in_their_address_share_a_row(capsys: pytest.CaptureFixture[str]) -> None:
     t4 = {"host": "h1", "vendor_id": "10de", "product_id": "1eb8", "dev_type": "type-PCI", "numa_node": 0, "tags": {}}
+    t4["product_name"] = "Tesla T4"
     differences = [{}, {}, {}, {"numa_node": 1}, {"host": "h2"}, {"tags": {"label": "a"}}]
     pools = [{**t4, "address": f"0000:0{bus}:00.0", "count": 1, **each} for bus, each in enumerate(differences)]
     with fixed_response_server(200, json.dumps({"pools": pools}).encode()) as (url, _):

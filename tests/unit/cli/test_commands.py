@@ -27,7 +27,7 @@ WITHOUT_JSON = {
     *("ssh", "jupyter", "forward", "console"),  # connections
     *("help", "files"),  # texts
     *("init", "join", "user passwd", "hosts revoke", "backups disable", "network withdraw", "network deny"),
-    *("notices channel test", "notices channel remove"),
+    *("notices channel test", "notices channel remove", "logout"),
 }
 
 
@@ -94,7 +94,7 @@ def test_an_argument_that_is_not_utf8_is_a_usage_error(command: list[str], capsy
         (["up", "--port", "70000"], "70000"),
         (["forward", "train", "70000"], "65535"),
         (["user", "invite", "ada", "--hours", "721"], "720"),
-        (["backup", "file", "--wait", "nan"], "'nan' must be a number, at least 0"),
+        (["backup", "file", "--timeout", "nan"], "'nan' must be a number, at least 0"),
         (["up", "--port", "x"], "'x'"),
         (["fleet", "frobnicate"], "frobnicate"),
     ],
