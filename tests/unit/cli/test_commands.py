@@ -27,7 +27,7 @@ WITHOUT_JSON = {
     *("ssh", "jupyter", "forward", "console"),  # connections
     *("help", "files"),  # texts
     *("init", "join", "user passwd", "hosts revoke", "backups disable", "network withdraw", "network deny"),
-    *("notices channel test", "notices channel remove", "logout"),
+    *("notices channel test", "notices channel remove"),
 }
 
 
