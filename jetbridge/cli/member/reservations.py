@@ -189,7 +189,6 @@ def delete(
 
 def _start(text: str) -> str:
     """Turn a delay into a time. The API reads any other time, by its own clock."""
-    from jetbridge.db.clock import utcnow
     from jetbridge.model.time_limit import DURATION_SYNTAX, parse_duration
 
     text = text.strip()
@@ -201,7 +200,7 @@ def _start(text: str) -> str:
         )
     if (seconds := parse_duration(text[1:])) is None:
         raise CliError(f"invalid --start {text!r}: after the plus sign, write {DURATION_SYNTAX}", USAGE)
-    return (utcnow() + timedelta(seconds=seconds)).replace(tzinfo=UTC).isoformat()
+    return (datetime.now(UTC) + timedelta(seconds=seconds)).isoformat()
 
 
 def _delta(option: str, text: str) -> timedelta:
