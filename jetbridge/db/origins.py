@@ -27,7 +27,9 @@ def of_request(conn: Connection, spec: RequestSpec) -> Origin:
     if not rows:  # a dry run or a reservation
         return Origin(has_run=True, host=spec.home) if spec.home else Origin(has_any_image=spec.image_ref is None)
     server = rows[0]
-    is_import = any(row.details and Details(**decoded(row.details) or {}).imported is not None for row in rows)
+    is_import = any(
+        row.details and Details.from_stored(decoded(row.details) or {}).imported is not None for row in rows
+    )
     is_recovery = any(row.kind == "recovery" for row in rows)
     is_stored = is_import or is_recovery or server.vm_state == VmState.SHELVED_OFFLOADED
     return Origin(

@@ -209,7 +209,7 @@ def _listed(rows: Iterable[Row[Any]]) -> list[QueuedRequest]:
     found = []
     for row in rows:
         spec = request_specs.from_json(decoded(row.request)["spec"])
-        details = Details(**decoded(row.details))
+        details = Details.from_stored(decoded(row.details))
         moves = row.step in STEPS_BEFORE_DEVICES and spec.home not in (None, details.target_host)
         target = details.target_host if moves else None
         cancellable = row.step in WORKFLOWS[row.kind].cancellable

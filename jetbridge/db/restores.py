@@ -99,4 +99,6 @@ def with_cancelled_build(conn: Connection, server_uuids: Collection[str]) -> fro
         .where(_i.uuid.in_(list(server_uuids)), _i.launched_at.is_(None), IS_BUILD, _b.state == "failed")
     )
     rows = conn.execute(query) if server_uuids else ()
-    return frozenset(row.instance_uuid for row in rows if Details(**decoded(row.details) or {}).error_code == CANCELLED)
+    return frozenset(
+        row.instance_uuid for row in rows if Details.from_stored(decoded(row.details) or {}).error_code == CANCELLED
+    )

@@ -41,7 +41,7 @@ class Operation:
     @property
     def fields(self) -> Details:
         """A typed copy of the details."""
-        return Details(**self.details)
+        return Details.from_stored(self.details)
 
     def updated(self, update: Update) -> Operation:
         return replace(self, details={**self.details, **update.values})

@@ -123,6 +123,13 @@ class Details:
     error_host: str | None = None  # the host whose step raised the first error
     search: dict[str, Any] | None = None  # a ``HostSearch``
 
+    @classmethod
+    def from_stored(cls, stored: Mapping[str, Any]) -> Details:
+        """Skip unknown keys, so that one row of another release cannot break a list of operations."""
+        if not stored.keys() <= cls.__dataclass_fields__.keys():
+            stored = {key: value for key, value in stored.items() if key in cls.__dataclass_fields__}
+        return cls(**stored)
+
     @property
     def caller(self) -> RequestContext:
         return RequestContext.from_message(self.context)
