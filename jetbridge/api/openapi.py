@@ -73,9 +73,8 @@ def _add_views(app: FastAPI, document: dict[str, Any]) -> None:
                 contents.append(operation["responses"][str(status)]["content"][JSON])
                 views.append(result.view)
     # In one tuple, the views share the definitions of their parts, and inherit the configuration.
-    together: TypeAdapter[Any] = TypeAdapter(
-        GenericAlias(tuple, tuple(views)), config=ConfigDict(use_attribute_docstrings=True)
-    )
+    all_views: Any = GenericAlias(tuple, tuple(views))
+    together = TypeAdapter(all_views, config=ConfigDict(use_attribute_docstrings=True))
     generated = together.json_schema(mode="serialization", ref_template="#/components/schemas/{model}")
     for content, schema in zip(contents, generated.get("prefixItems", ()), strict=True):
         content["schema"] = schema

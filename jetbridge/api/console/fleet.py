@@ -47,7 +47,7 @@ def overview(services: ApiServices, text: str, model: str, state: HostFilter, pa
         return {
             "models": _model_counts(hosts),
             "host_states": {each: sum(host.state == each for host in hosts) for each in inventory.HOST_STATES},
-            "servers": servers.counts_by_state(conn),
+            "servers": {each.value: count for each, count in servers.counts_by_state(conn).items()},
             "space": space.summary(services, conn),
             "matching": len(matching),
             "hosts": [
@@ -126,7 +126,13 @@ def host_details(services: ApiServices, name: str) -> HostDetails:
             pci: HostPciDevice = {**counted, "holders": holders, **function}
             devices.append(pci)
             continue
-        other: HostOtherDevice = {**counted, "holders": holders}
+        other: HostOtherDevice = {
+            "address": address,
+            "model": counted["model"],
+            "kind": counted["kind"],
+            "states": counted["states"],
+            "holders": holders,
+        }
         if address in problems:
             other["health"] = health_view(problems[address])
             other["condition"] = problems[address].condition
