@@ -75,6 +75,8 @@ class Refusal:
         return error
 
 
+# In these templates, [a|b] is the first alternative whose fields are all present, or nothing. {name:if} prints nothing,
+# and only requires its field. So "[ Retry.{advised:if}]" appears only if the caller has a remedy.
 _UNSUITABLE = "refused.unsuitable"
 _IN_THE_QUEUE = "It waits for devices: see `jetbridge queue`."
 _UNTIL_BUILT = "[ Retry when it is built.{is_new:if}{advised:if}]"
