@@ -50,7 +50,8 @@ def test_the_members_guide_passes_with_only_the_client(machine, install):
     follow_first_guide(machine, alice)
     print(len(packages), "packages;", alice(f"du -sm {ENVIRONMENT}/lib/*/*/{{pip,setuptools,pkg_resources,.}}"))
 
-    # A second run keeps the login, and never replaces another program.
+    # A second run restores the files of the same version, keeps the login, and never replaces another program.
+    prepare(alice, f"rm {ENVIRONMENT}/lib/*/site-packages/jetbridge/cli/main.py")
     prepare(alice, install, "jetbridge list", "rm ~/.local/bin/jetbridge", "echo mine >~/.local/bin/jetbridge")
     assert "is another program" in alice(install)
     assert alice("cat ~/.local/bin/jetbridge").strip() == "mine"

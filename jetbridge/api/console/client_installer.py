@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import base64
 import os
+import shlex
 import shutil
 import subprocess
 import sys
@@ -32,25 +33,40 @@ def main(wheel_name: str, wheel_base64: str) -> None:
             link_command(environment)
     except (OSError, subprocess.CalledProcessError) as error:
         sys.exit(f"error: could not install the client in {environment}: {error}")
+    except KeyboardInterrupt:
+        sys.exit("error: the installation was interrupted. Run it again")
 
 
 def install(python: Path, wheel_name: str, wheel_base64: str) -> None:
     """Install the wheel in the environment of ``python``. An existing environment keeps its other packages."""
     environment = python.parents[1]
-    if not environment.exists():
-        if not find_spec("ensurepip"):
-            sys.exit("error: this Python cannot make an environment. On Debian or Ubuntu, install python3-venv")
-        venv.create(environment, with_pip=True, symlinks=sys.platform != "win32")
+    print(f"Installing the client in {environment}", flush=True)
+    is_new = not environment.exists()
+    if is_new:
+        create_environment(environment)
     elif not python.exists() or subprocess.run([python, "-I", "-c", "import pip"], capture_output=True).returncode:
         sys.exit(f"error: {environment} is not a working Python environment. Move it away, and run this again")
-    print(f"Installing the client in {environment}", flush=True)
     with tempfile.TemporaryDirectory() as folder:
         wheel = Path(folder, wheel_name)
         wheel.write_bytes(base64.b64decode(wheel_base64))
         options = ["--quiet", "--disable-pip-version-check", "--no-warn-script-location", "--only-binary=:all:"]
         options.append("--no-compile")  # a client uses few of the modules, and Python compiles those at their first use
-        if subprocess.run([python, "-I", "-m", "pip", "install", *options, wheel]).returncode:
+        pip_install = [str(python), "-I", "-m", "pip", "install", *options, str(wheel)]
+        if subprocess.run(pip_install).returncode:
             sys.exit("error: pip could not install the client's libraries. Check that it reaches its index, and retry")
+        if not is_new:  # pip skips a wheel whose version is installed, even if the files differ or are damaged
+            subprocess.run([*pip_install, "--force-reinstall", "--no-deps"], check=True)
+
+
+def create_environment(environment: Path) -> None:
+    if not find_spec("ensurepip"):
+        sys.exit("error: this Python cannot make an environment. On Debian or Ubuntu, install python3-venv")
+    environment.mkdir(parents=True)  # fails if it exists, so only our own folder is removed below
+    try:
+        venv.create(environment, with_pip=True, symlinks=sys.platform != "win32")
+    except BaseException:
+        shutil.rmtree(environment, ignore_errors=True)  # the next run would refuse half an environment
+        raise
 
 
 def link_command(environment: Path) -> None:
@@ -69,6 +85,11 @@ def link_command(environment: Path) -> None:
         print('  export PATH="$PATH:$HOME/.local/bin"')
     if command.parent in folders:
         print(f"Remove {command.parent} from the path in your shell's profile. It replaces your python3 and pip.")
+        openstack = command.with_name("openstack")  # the user may have added it
+        if openstack.exists() and not os.path.lexists(link.with_name("openstack")):
+            print(
+                f"To keep the command openstack, run:\n  {shlex.join(['ln', '-s', str(openstack), str(link.parent)])}"
+            )
     elif (first := shutil.which("jetbridge")) and Path(first).resolve() != command.resolve():
         print(f"Another jetbridge comes first on your path: {first}")
 
