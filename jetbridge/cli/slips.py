@@ -12,6 +12,7 @@ def _elsewhere(in_console: str, command: str) -> str:
 
 _ADVICE = {
     "ls ps show info describe": "`jetbridge list` shows your servers",
+    "server vm vms instance instances": "Leave that word out, as in `jetbridge list` or `jetbridge launch NAME`",
     "rm del remove destroy terminate": "`jetbridge delete NAME` deletes a server, with its files",
     "create new run": "`jetbridge launch NAME` creates a server",
     "shutdown poweroff halt down kill pause suspend": "`jetbridge stop NAME` stops a server, and keeps its files",
@@ -32,15 +33,24 @@ _ADVICE = {
     "passwd password": "`jetbridge user passwd` changes your password",
     "volume volumes": _elsewhere("the page Volumes", "volume --help"),
     "snapshot snapshots clone": _elsewhere("a server's action Snapshot", "server image create NAME"),
+    "images": _elsewhere("the page Images", "image list"),
+    "rename": "With python-openstackclient, use `openstack server set --name NEW NAME`",
     "rebuild reinstall": _elsewhere("a server's action Rebuild", "server rebuild --help"),
-    "security-group security-groups firewall": _elsewhere("the page Network", "security group --help"),
-    "floating-ip floating-ips": "With python-openstackclient, use `openstack floating ip --help`",
+    "security security-group security-groups firewall": _elsewhere("the page Network", "security group --help"),
+    "floating floating-ip floating-ips": "With python-openstackclient, use `openstack floating ip --help`",
     "key keys keypair keypairs": "`jetbridge launch` registers your SSH key, and `jetbridge rekey` gives a server a new one",
 }
 FOR_COMMAND = {word: advice for words, advice in _ADVICE.items() for word in words.split()}
 """By words that are no commands. Their nearest spellings mislead: `restore` is near to `remove` and `restart`."""
 
+FOR_SUBCOMMAND = {
+    "jetbridge image": f"{_elsewhere('the page Images', 'image --help')}.",
+    "jetbridge flavor": "`jetbridge capacity` lists the GPUs' flavors, and `openstack flavor` has more commands.",
+}
+"""For the groups that have only some of the commands of OpenStack's group of the same name."""
+
 FOR_EXTRA_ARGUMENT = {
+    "jetbridge queue": "To leave the queue, write --cancel NAME.",
     "jetbridge status": "`jetbridge list` shows the state of your servers.",
     "jetbridge list": "It lists all servers of your project, and takes no name.",
     "jetbridge deadline": "To ask for more time, write --extend 2h.",

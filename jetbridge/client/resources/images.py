@@ -51,7 +51,9 @@ class Images(Resource):
         if len(found) > 1:
             raise ClientError(f"{len(found)} images are named {key}. Give the id: {', '.join(found)}", USAGE)
         if not found:
-            raise ClientError(f"there is no image {key}. See `openstack image list`", NOT_FOUND)
+            raise ClientError(
+                f"there is no image {key}. See `openstack image list`, or Images in the web console", NOT_FOUND
+            )
         return str(found[0])
 
     def snapshots(self) -> list[dict[str, Any]]:
