@@ -108,6 +108,15 @@ def test_the_users_settings_for_a_server_are_kept(teams, home):
     assert {"user eve", "stricthostkeychecking true"} <= set(shell("ssh -G own.jetbridge").splitlines())
 
 
+def test_a_stopped_servers_host_name_gives_the_command_that_starts_it(teams, home, capsys):
+    boot(teams, "resting", "debian")
+    assert run(["stop", "resting"]) == 0
+    for words, code in (("forward --stdio resting.jetbridge 22", 1), ("ssh resting.jetbridge", 255)):
+        capsys.readouterr()
+        assert run(words.split()) == code
+        assert "`jetbridge start resting` starts it" in capsys.readouterr().err
+
+
 def test_the_printed_lines_give_the_login_too(teams, home, capsys):
     shutil.rmtree(home / ".ssh/jetbridge")
     capsys.readouterr()

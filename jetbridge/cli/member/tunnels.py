@@ -8,6 +8,7 @@ import signal
 import subprocess
 import sys
 from collections.abc import Coroutine, Sequence
+from contextlib import closing, suppress
 from typing import TYPE_CHECKING, Annotated, NamedTuple, NoReturn
 
 import typer
@@ -15,7 +16,7 @@ import typer
 from jetbridge.cli.member import ssh_keys, ssh_setup
 from jetbridge.cli.member.ssh_config import SUFFIX, identity_option
 from jetbridge.cli.shared import completion, own_servers
-from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.failures import FAILURE, USAGE, CliError
 from jetbridge.cli.shared.own_servers import Others, Server
 from jetbridge.cli.shared.service import Service, with_service
 
@@ -99,7 +100,6 @@ def _hand_over(argv: list[str], environment: dict[str, str]) -> NoReturn:
 def ssh_command(service: Service, server: str, arguments: Sequence[str] = ()) -> SshCommand:
     """Return the command that logs in to [LOGIN@]SERVER. It sets nothing that the user's ``arguments`` set."""
     import shutil
-    from contextlib import closing
 
     from jetbridge.cli.shared.watch import SSH_SECONDS, until_ssh_answers
 
@@ -110,8 +110,11 @@ def ssh_command(service: Service, server: str, arguments: Sequence[str] = ()) ->
         raise CliError("ssh is not installed. Install OpenSSH's client")
     login, _, name = server.rpartition("@")
     with closing(service.connect()) as client:
+        if name.endswith(SUFFIX) and not client.servers.ids_named(name):
+            name = name.removesuffix(SUFFIX)  # the host name that the user types for scp
         found = own_servers.find(client, name)
-        _require_running(found, name)
+        if reason := _why_not_running(found, name):
+            raise CliError(reason, SSH_FAILED)
         identities = [] if is_given("-i") else ssh_keys.identities_for(client, found["id"])
         # The host key is stored under the server's id, because names and addresses are reused.
         destination = f"{found['id']}{SUFFIX}"
@@ -134,11 +137,12 @@ def ssh_command(service: Service, server: str, arguments: Sequence[str] = ()) ->
     return SshCommand([*argv, destination], environment, found)
 
 
-def _require_running(server: ServerDetail, key: str) -> None:
+def _why_not_running(server: ServerDetail, key: str) -> str:
     from jetbridge.cli.member.listing import state_and_next_step
 
     if server["vm_state"] in ("building", "stopped", "shelved_offloaded"):
-        raise CliError(state_and_next_step(server, key), SSH_FAILED)
+        return state_and_next_step(server, key)
+    return ""
 
 
 @with_service
@@ -170,7 +174,14 @@ def forward(
         raise CliError("--stdio listens on no port: leave out --local-port", USAGE)
     client = service.connect()
     key = server.removesuffix(SUFFIX) if stdio else server
-    tunnel = Tunnel(client, own_servers.resolve(client, key, Others.READ).id, port)
+    uuid, argument = own_servers.resolve(client, key, Others.READ)
+    try:
+        tunnel = Tunnel(client, uuid, port)
+    except CliError as error:
+        if error.code == FAILURE:
+            with suppress(CliError):  # an application credential may not read the server
+                error.headline = _why_not_running(client.servers.show(uuid), argument)
+        raise
     if stdio:
         _run(carry_stdio(tunnel))
     else:
@@ -215,7 +226,6 @@ async def _listen(tunnel: Tunnel, port: int, target: str) -> None:
 
 async def _serve(tunnel: Tunnel, local: socket.socket) -> None:
     import socket
-    from contextlib import suppress
 
     from jetbridge.cli.shared.output import warn
     from jetbridge.client.tunnel import carry_socket
