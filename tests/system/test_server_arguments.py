@@ -2,6 +2,7 @@
 
 import io
 import json
+import re
 import sys
 
 import pytest
@@ -181,8 +182,10 @@ def test_equal_names_need_an_id(site, enter):
         assert code == (3 if command in REFUSING else 1), command
         assert f"{anas}  twin of {OWNER}" in text, command
         assert f"{bos}  twin of bo" in text, command
-        expected = f"error: 2 servers are named 'twin': use one of the ids {anas}, {alis}\n"
-        assert enter(command, "twin", "ana") == (1, expected), command
+        code, text = enter(command, "twin", "ana")
+        choices = rf"  {anas}  created by ana at \d.*\n  {alis}  created by ali at \d.*\n"
+        assert code == 1, command
+        assert re.fullmatch(f"error: 2 servers are named 'twin': use one of the ids\n{choices}", text), command
     assert enter("stop {}", "twin", "bo")[0] == 0
     assert [site.status(each) for each in (anas, alis, bos)] == ["ACTIVE", "ACTIVE", "SHUTOFF"]
 

@@ -63,7 +63,8 @@ def resolve(client: Client, key: str, others: Others, *, yes: bool = False, dele
             raise
         return _without_a_list(client, key, others, yes)
     if len(own) > 1:
-        raise CliError(f"{len(own)} servers are named {key!r}: use one of the ids {', '.join(own)}")
+        choices = "".join(f"\n  {uuid}  {_creation(client.servers.show(uuid))}" for uuid in own)
+        raise CliError(f"{len(own)} servers are named {key!r}: use one of the ids{choices}")
     if own:
         return Resolved(own[0], key)
 
@@ -135,6 +136,11 @@ def _with_consent(server: ServerView, others: Others, yes: bool) -> Resolved:
     if others is Others.CHANGE and not agrees("Continue with that server?", yes, default=False):
         raise CliError("nothing was changed")
     return Resolved(server["id"], server["id"])
+
+
+def _creation(server: ServerView) -> str:
+    when = f" at {local_time(server['created_at'])}" if server["created_at"] else ""
+    return cell(f"created by {server['user']}{when}")
 
 
 def _owner(server: ServerView) -> str:
