@@ -109,10 +109,11 @@ def _content_end(node: Any) -> int:
 
 def _after_line(text: str, position: int, lines: str) -> str:
     """Insert ``lines`` after the line that contains ``position``, with the text's own line ends."""
+    line_end = "\r\n" if "\r\n" in text else "\n"
     if text and not text.endswith("\n"):
-        text += "\n"
+        text += line_end
     end = text.find("\n", position) + 1 or len(text)
-    return text[:end] + (lines.replace("\n", "\r\n") if "\r\n" in text else lines) + text[end:]
+    return text[:end] + lines.replace("\n", line_end) + text[end:]
 
 
 def _block(value: Any, column: int) -> str:

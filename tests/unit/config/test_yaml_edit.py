@@ -63,3 +63,7 @@ def test_a_key_is_removed_and_can_be_set_again(before, after):
 def test_a_shared_or_repeated_key_is_not_removed(text):
     with pytest.raises(ValueError, match="anchor"):
         without_key(text, ["c", "a"])
+
+
+def test_an_unfinished_last_line_gets_the_files_own_line_end():
+    assert with_values("a: 1\r\nb: 2", {"c": 3}) == "a: 1\r\nb: 2\r\nc: 3\r\n"
