@@ -33,6 +33,8 @@ _LIST_HINTS = {
     "Device ": "`jetbridge devices` lists the existing ones",
 }
 
+_NOT_LOGGED_IN = "You are not logged in. If you have an invitation, run `jetbridge login`."
+
 _LOCAL = ("localhost", "127.0.0.1", "::1")
 
 START_COMMANDS = "`jetbridge up` (with separate services: `jetbridge api`)"
@@ -79,7 +81,10 @@ class Session:
                 f"Your clouds.yaml trusts only {self.verify}. If the service has a new certificate authority, ask for a"
                 " new invitation and give it to `jetbridge login`, or correct cacert there"
             )
-        return "Use the certificate's name, and give its authority in OS_CACERT"
+        return (
+            "Run `jetbridge login 'INVITATION' --user NAME`, which also takes a used invitation, or the login line of"
+            " the web console's Connect. Or give the certificate's authority in OS_CACERT"
+        )
 
     def websocket_tls(self) -> ssl.SSLContext | None:
         return self.trust() if self.base.startswith("https:") else None
@@ -170,7 +175,7 @@ class Session:
                     f"nothing listens at {self.base} (the default: {self.missing_clouds_file} does not exist):"
                     f" {advice}, or give the --state-dir of the running service",
                     UNREACHABLE,
-                    headline="You are not logged in. If you have an invitation, run `jetbridge login`.",
+                    headline=_NOT_LOGGED_IN,
                 ) from None
             raise ClientError(f"nothing listens at {self.base}: {advice}", UNREACHABLE) from None
         except httpcore.TimeoutException:
@@ -180,7 +185,11 @@ class Session:
         except ERRORS as error:
             fix = " If it has TLS, give `jetbridge login` a new invitation, or use https:// in clouds.yaml or --url."
             fix = fix if self.base.startswith("http:") else ""
-            raise ClientError(f"{self.base} did not return a valid HTTP response: {error}{fix}", UNREACHABLE) from None
+            raise ClientError(
+                f"{self.base} did not return a valid HTTP response: {error}{fix}",
+                UNREACHABLE,
+                headline=_NOT_LOGGED_IN if self.missing_clouds_file else "",
+            ) from None
         challenge = re.fullmatch(r'Keystone uri="(.+)"', response.headers.get("www-authenticate", ""))
         if self.login and (challenge or (self.from_catalog and "x-openstack-request-id" not in response.headers)):
             self.log_in(challenge[1] if challenge else None)

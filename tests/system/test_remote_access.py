@@ -15,6 +15,7 @@ import yaml
 
 from jetbridge.cli.main import run
 from jetbridge.client.connection import connect
+from jetbridge.client.errors import ClientError
 from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS
 from tests.servers.certificates import Certificates
 from tests.system.clients import openstack_client
@@ -231,11 +232,19 @@ def test_logout_undoes_login_and_names_the_way_back(machine, clouds, jetbridge, 
     assert clouds.read_text() == EXISTING_CLOUDS_YAML
     assert list(clouds.parent.iterdir()) == [clouds]
     assert "nothing was changed" in jetbridge("logout")
+    assert "used invitation" in jetbridge("login", machine.url, "--user", "lou", code=4)
     clouds.unlink()
     jetbridge(*again, typed="my secret\n")
     clouds.write_text(clouds.read_text().replace("    jetbridge_login: created\n", ""))  # as earlier releases wrote it
     assert json.loads(jetbridge("logout", "--json"))["removed"] == "cloud"
     assert list(clouds.parent.iterdir()) == []
+
+
+def test_a_user_of_the_services_own_machine_is_told_to_log_in(machine, clouds):
+    client = replace(connect(machine.url.replace("https:", "http:")), missing_clouds_file=clouds)
+    with pytest.raises(ClientError) as raised:
+        client.console.session()
+    assert "not logged in" in raised.value.headline
 
 
 def test_logout_keeps_other_logins_and_the_users_own_settings(clouds, jetbridge, as_root, monkeypatch):

@@ -92,7 +92,7 @@ def _log_out(clouds: OwnClouds, name: str, yes: bool) -> tuple[Literal["cloud", 
         raise CliError("nothing was changed")
 
     fingerprint = clouds.pinned_fingerprint(entry)
-    again = f"To log in again:\n  {_login_command(name, auth, fingerprint)}"
+    again = f"To log in again, ask for a new invitation, or run this if you know your password:\n  {_login_command(name, auth, fingerprint)}"
     if origin == CREATED and entry.keys() <= _LOGIN_KEYS and auth.keys() <= _LOGIN_AUTH_KEYS:
         clouds.remove(name)
         if fingerprint:
