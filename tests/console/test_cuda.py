@@ -18,3 +18,4 @@ def test_the_page_shows_the_cuda_version_its_pytorch_and_why_the_driver_is_old(p
     expect(software.locator("code")).to_contain_text("install torch --index-url")
     expect(page.locator(".notice", has_text="could not reach NVIDIA's repository")).to_contain_text("new-driver")
     check_layout(page, "member-cuda")
+    cloud.client.delete(f"/flavors/{flavor}").raise_for_status()  # it would be the default of later tests' forms
