@@ -432,7 +432,8 @@ class TestDelete:
         flavor = site.flavor({})
         first, second = site.run(flavor, name="twin"), site.run(flavor, name="twin")
         site.run(flavor, name="TWIN")
-        assert f"{first}, {second}" in site.type("delete", "twin", "--yes", code=1).err
+        _, *choices = site.type("delete", "twin", "--yes", code=1).err.splitlines()
+        assert [line.split()[0] for line in choices] == [first, second]
         assert json.loads(site.type("delete", first, "--yes", "--json").out)["id"] == first
         assert site.names() == ["TWIN", "twin"]
 
