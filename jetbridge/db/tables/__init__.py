@@ -11,6 +11,7 @@ from jetbridge.db.tables.backups import *
 from jetbridge.db.tables.base import metadata as metadata
 from jetbridge.db.tables.block_devices import *
 from jetbridge.db.tables.catalog import *
+from jetbridge.db.tables.choices import *
 from jetbridge.db.tables.devices import *
 from jetbridge.db.tables.guest_warnings import *
 from jetbridge.db.tables.hosts import *
