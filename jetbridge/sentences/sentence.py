@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from datetime import UTC, datetime, tzinfo
+from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
 from jetbridge.sentences import notices, wording
 from jetbridge.sentences.template import Part, Value, fill
+from jetbridge.sentences.times import show_time
 
 if TYPE_CHECKING:
     from jetbridge.views.sentences import SentenceView
@@ -62,9 +63,9 @@ class Sentence:
         """The command that follows the advice, if there is one."""
         return self._line(wording.REMEDIES[self.remedy].command) if self.remedy else None
 
-    def text(self, zone: tzinfo | None = None) -> str:
-        """Return the sentence and its advice. Each time names its zone, which is UTC by default."""
-        said = "".join(_with_zone(part, zone or UTC) if isinstance(part, datetime) else part for part in self.parts)
+    def text(self, show: Callable[[datetime], str] = lambda moment: show_time(moment, UTC)) -> str:
+        """Return the sentence and its advice. ``show`` writes each time, by default in UTC."""
+        said = "".join(show(part) if isinstance(part, datetime) else part for part in self.parts)
         return f"{said} {self.advice}" if self.advice else said
 
     def view(self) -> SentenceView:
@@ -97,11 +98,6 @@ class Sentence:
 
 def _stored(value: Value | datetime) -> Value:
     return f"{value:%Y-%m-%dT%H:%M:%SZ}" if isinstance(value, datetime) else value
-
-
-def _with_zone(moment: datetime, zone: tzinfo) -> str:
-    local = moment.astimezone(zone)
-    return f"{local:%H:%M %Z} on {local.day} {local:%b}"
 
 
 def _done(action: str) -> list[Part] | None:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import datetime
 from typing import TYPE_CHECKING
 
 from jetbridge.cli.shared.failures import FAILURE, CliError
 from jetbridge.cli.shared.output import cell
+from jetbridge.cli.shared.times import local_time
 
 if TYPE_CHECKING:
     from jetbridge.views.sentences import SentenceView
@@ -23,14 +23,6 @@ def said(sentence: SentenceView | None, *, advice: bool = True) -> str:
     elif advice and sentence["advice"]:
         text += f" {sentence['advice']}"
     return cell(text)
-
-
-def local_time(timestamp: str) -> str:
-    """Format a time in this machine's zone, as ``18:00`` if it is today, and else as ``18:00 on 2 Jan``."""
-    moment = datetime.fromisoformat(timestamp).astimezone()
-    if moment.date() == datetime.now().astimezone().date():
-        return f"{moment:%H:%M}"
-    return f"{moment:%H:%M} on {moment.day} {moment:%b}"
 
 
 def refusal(detail: str, sentence: SentenceView | None, code: int = FAILURE) -> CliError:
