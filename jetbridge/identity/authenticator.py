@@ -163,6 +163,12 @@ class Authenticator:
         users = self.users
         return (self.open_as,) if users is None else tuple(entry.principal for entry in users.values())
 
+    def user_name(self, user_id: str) -> str | None:
+        """Return None for a removed user. It asks the database or Keystone, so call it outside a transaction."""
+        if self.keystone:
+            return self.keystone.user_names.get(user_id)
+        return next((each.user_name for each in self.principals() if each.user_id == user_id), None)
+
     def cached_principal(self, user: str, password: str) -> Principal | None:
         """Return the user if this password is cached as correct. Does not run bcrypt."""
         if (users := self.users) is None:

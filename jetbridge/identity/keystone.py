@@ -13,10 +13,12 @@ from oslo_config import cfg
 from jetbridge.config.sessions import require_options, verify
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden, InvalidConfiguration, ServiceUnavailable, Unauthorized
+from jetbridge.identity.name_cache import NameCache
 from jetbridge.identity.users import Principal
 
 GROUP = "keystone_authtoken"
 TIMEOUT_SECONDS = 30
+NAME_TIMEOUT_SECONDS = 3
 CREDENTIALS = ("auth_url", "username", "password", "project_name", "user_domain_name", "project_domain_name")
 
 
@@ -48,6 +50,7 @@ class Keystone:
         from keystonemiddleware import auth_token
 
         self.url = public_url(settings)
+        self.user_names = NameCache(self._user_name)
         self._root = settings.keystone_authtoken_auth_url.rstrip("/").removesuffix("/v3")
         self._session = session.Session(verify=verify(settings, GROUP), timeout=TIMEOUT_SECONDS)
         self._service_user = identity.Password(**{name: getattr(settings, f"{GROUP}_{name}") for name in CREDENTIALS})
@@ -91,6 +94,7 @@ class Keystone:
         roles = frozenset(role.lower() for role in user.role_names)
         expiry = access.create(body=request.environ["keystone.token_info"]).expires
         expires = expiry.timestamp() if expiry else 0.0
+        self.user_names.remember(user.user_id, user.username)
         return Principal(user.user_id, user.username, user.project_id, user.project_name, roles, expires=expires)
 
     def forward(self, method: str, headers: Mapping[str, str], body: Any = None) -> requests.Response:
@@ -114,10 +118,27 @@ class Keystone:
                 roles[project["id"]] = roles.get(project["id"], frozenset()) | {each["role"]["name"].lower()}
         return roles
 
-    def _get(self, path: str) -> Any:
+    def members(self, project_id: str) -> list[Principal]:
+        """Return the users who have roles in a project, disabled ones too. Raises ``ServiceUnavailable``."""
+        query = urlencode({"scope.project.id": project_id, "effective": "true", "include_names": "true"})
+        found: dict[str, Principal] = {}
+        for each in (self._get(f"role_assignments?{query}") or {}).get("role_assignments", ()):
+            user, roles = each["user"], frozenset({each["role"]["name"].lower()})
+            if user["id"] in found:
+                roles |= found[user["id"]].roles
+            found[user["id"]] = Principal(user["id"], user["name"], project_id, each["scope"]["project"]["name"], roles)
+        return list(found.values())
+
+    def _user_name(self, user_id: str) -> str | None:
+        found = self._get(f"users/{quote(user_id, safe='')}", NAME_TIMEOUT_SECONDS)
+        return str(found["user"]["name"]) if found else None
+
+    def _get(self, path: str, timeout: float = TIMEOUT_SECONDS) -> Any:
         """Ask as the service user. Return None if Keystone does not have the object."""
         try:
-            response = self._session.get(f"{self._root}/v3/{path}", auth=self._service_user, raise_exc=False, log=False)
+            response = self._session.get(
+                f"{self._root}/v3/{path}", auth=self._service_user, raise_exc=False, log=False, timeout=timeout
+            )
         except exceptions.ClientException as error:
             raise self._unavailable(error) from error
         if response.status_code == 403:

@@ -88,6 +88,9 @@ class ServerView(ServerDevices, ServerLocation, LoadSummary, GuestState):
     """Why it waits, is stopped or has failed."""
     user_id: str
     user: str
+    """The owner's name, or the ID of a removed user."""
+    is_own: bool
+    """Whether the caller owns it, and is in its project."""
     project: str
 
 

@@ -12,6 +12,9 @@ from jetbridge.api.call import Call
 from jetbridge.api.fields import is_uuid
 from jetbridge.api.identity.routes import AuthenticatorOf, PrincipalOf
 from jetbridge.errors import NotFound
+from jetbridge.identity.authenticator import Authenticator
+from jetbridge.identity.keystone import Keystone
+from jetbridge.identity.users import Principal
 from jetbridge.reasons import some
 
 
@@ -21,6 +24,19 @@ class Names:
 
     projects: Mapping[str, str]
     users: Mapping[str, str]
+    keystone: Keystone | None = None
+
+    @classmethod
+    def read(cls, authenticator: Authenticator, *callers: Principal) -> Names:
+        known = (*authenticator.principals(), *callers)
+        projects = {one.project_id: one.project_name for one in known}
+        return cls(projects, {one.user_id: one.user_name for one in known}, authenticator.keystone)
+
+    def user(self, user_id: str) -> str:
+        """Return a person's name, or the ID of a removed user. It may ask Keystone, so call it outside a transaction."""
+        if user_id in self.users or self.keystone is None:
+            return self.users.get(user_id, user_id)
+        return self.keystone.user_names.get(user_id) or user_id
 
     def project_id(self, call: Call, key: str) -> str:
         """Resolve a name or id, and check the route's rule against it. Raises ``Forbidden`` and ``NotFound``."""
@@ -34,8 +50,7 @@ class Names:
 
 
 def _names(authenticator: AuthenticatorOf, caller: PrincipalOf) -> Names:
-    known = (*authenticator.principals(), caller)
-    return Names({one.project_id: one.project_name for one in known}, {one.user_id: one.user_name for one in known})
+    return Names.read(authenticator, caller)
 
 
 NamesOf = Annotated[Names, Depends(_names)]

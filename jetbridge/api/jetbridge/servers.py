@@ -87,7 +87,8 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
             **guests[uuid],
             "sentence": sentences[uuid].view() if uuid in sentences else None,
             "user_id": server.user_id,
-            "user": names.users.get(server.user_id, server.user_id),
+            "user": names.user(server.user_id),
+            "is_own": (server.user_id, server.project_id) == (context.user, context.project),
             "project": names.projects.get(server.project_id, server.project_id),
         }
 
