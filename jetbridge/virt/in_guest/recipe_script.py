@@ -6,10 +6,13 @@ It is a file on the config drive, so it leaves the user data alone, and each sta
 
 from __future__ import annotations
 
+import base64
+import re
+import shlex
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from jetbridge.model import cuda, recipe_report, recipes
+from jetbridge.model import cuda, job_report, recipe_report, recipes
 from jetbridge.model.cuda import Generation, Nvlink
 from jetbridge.virt.in_guest.shell import program, source
 
@@ -27,6 +30,13 @@ class Downloads(NamedTuple):
     nvidia_keys: Mapping[str, tuple[str, str]] = cuda.NVIDIA_KEYS
 
 
+class GuestJob(NamedTuple):
+    """A command that runs after the recipes. A guest runs no ``id`` twice."""
+
+    id: str
+    command: Sequence[str]
+
+
 def recipe_script(
     chosen: Sequence[str],
     admin_user: str = "",
@@ -35,6 +45,7 @@ def recipe_script(
     has_vgpu: bool = False,
     nvlink: Nvlink = Nvlink.UNSWITCHED,
     downloads: Downloads = Downloads(),
+    job: GuestJob | None = None,
     root: str = "",
 ) -> bytes:
     """Return the script for the guest whose file system is at ``root``. ``admin_user`` is the image's account."""
@@ -63,4 +74,19 @@ def recipe_script(
         token=recipes.JUPYTER_TOKEN,
         jupyter_unit=recipes.JUPYTER_UNIT,
         jupyter_port=str(recipes.JUPYTER_PORT),
+        job_id=job.id if job else "",
+        job_command=base64.b64encode(shlex.join(job.command).encode()).decode() if job else "",
+        job_prefix=job_report.PREFIX,
+        job_link=job_report.GUEST_LOG,
+        job_log_bytes=str(job_report.LOG_BYTES),
+        job_piece_bytes=str(job_report.PIECE_BYTES),
+        job_save_seconds=str(job_report.SAVE_SECONDS),
     ).encode()
+
+
+def job_on(script: bytes) -> GuestJob | None:
+    """Return the job that a script of ``recipe_script`` would run."""
+    found = re.search(rb"^job_id=([\w-]+)\njob_command=(\S+)$", script, re.MULTILINE)
+    if found is None:
+        return None
+    return GuestJob(found[1].decode(), tuple(shlex.split(base64.b64decode(found[2]).decode())))

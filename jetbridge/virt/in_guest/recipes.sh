@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs the guest's recipes at each boot, and prints their results on the serial console.
+# Runs the guest's recipes at each boot, and then its job. Prints their results on the serial console.
 
 # The host fills in these settings.
 root=
@@ -24,6 +24,13 @@ script=
 token=
 jupyter_unit=
 jupyter_port=
+job_id=
+job_command=
+job_prefix=
+job_link=
+job_log_bytes=
+job_piece_bytes=
+job_save_seconds=
 
 PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 LC_ALL=C
@@ -58,6 +65,7 @@ as_user() { runuser -u "$login" -- "$@"; }
 . ./parts/gpu-driver.sh
 . ./parts/jupyter.sh
 . ./parts/waiting-jobs.sh
+. ./parts/job.sh
 
 # Prints the first account with a key. The user data may have replaced the image's default user.
 find_login() {
@@ -109,6 +117,7 @@ hook) # The boot waits for this part.
     mkdir -p "$results" && cp "$0" "$root$script" || exit
     for recipe in $chosen; do echo waiting >"$results/$recipe"; done
     report boot waiting
+    [ -z "$job_id" ] || prepare_for_job
     exec systemd-run --no-block --quiet --unit=jetbridge-recipes --description='Runs the recipes of Jetbridge' \
         -p Type=oneshot -p EnvironmentFile=-/etc/environment /bin/sh "$root$script" boot
     ;;
@@ -117,6 +126,8 @@ boot) # The user data comes first, because it may set a mirror, a proxy or the a
     is_boot=yes
     shift
     ;;
+job-stopping) note_job_stopping; exit 0 ;;
+job-ended) report_job_end; exit 0 ;;
 esac
 for word in "$@"; do
     case $word in
@@ -157,4 +168,5 @@ for recipe in ${named:-$chosen}; do
     # The owner may have loaded the driver without the reboot.
     [ "$recipe:$result" != gpu-driver:done ] || resume_waiting_jobs
 done
+[ -z "$is_boot" ] || [ -z "$job_id" ] || start_job
 exit $status

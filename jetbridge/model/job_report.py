@@ -1,0 +1,94 @@
+"""What a guest has said about its job on its serial console. Pure.
+
+The guest can print anything. Only short lines of a fixed form count, and only with the job's ID. Each is printed twice,
+because other output can cut a line. The end of the log precedes the result, as numbered pieces of Base64:
+
+    jetbridge-job: ID running;
+    jetbridge-job: ID log 0 aGVsbG8K;
+    jetbridge-job: ID exited 0;
+"""
+
+from __future__ import annotations
+
+import base64
+import re
+from typing import NamedTuple
+
+from jetbridge.model.recipes import RECIPES
+
+PREFIX = "jetbridge-job:"
+RUNNING, EXITED, INTERRUPTED, NOT_RUN = "running", "exited", "interrupted", "not_run"
+
+GUEST_LOG = "/var/log/jetbridge-job.log"
+"""A link in the guest to the whole log of its latest job."""
+LOG_BYTES = 16 * 1024
+PIECE_BYTES = 192
+SAVE_SECONDS = 45
+"""From SIGTERM to SIGKILL. The guest needs the rest of a stop's minute to report and to shut down."""
+
+_END = rf"({EXITED}) (\d{{1,3}});|({INTERRUPTED});|({NOT_RUN}) ([a-z.-]{{1,65}});"
+_PIECE = r"log (\d{1,2}) ((?:[A-Za-z0-9+/]{4}){0,64}(?:[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=)?);"
+_LOST_PIECE = b"[...]"
+_LOG_LINE = re.compile(rf"(?:\r?\n)?{PREFIX} [\w-]{{1,64}} log .*\n?".encode())
+_ESCAPE_SEQUENCE = re.compile(r"\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b\n]*(?:\x07|\x1b\\)")
+_CAUSES = {
+    "disk-full": "The guest's disk is full or read-only.",
+    "no-unit": "The guest's systemd could not start the job.",
+    "login-shell": "The login shell ended before it ran the command. Check the login user's profile.",
+}
+
+
+class JobReport(NamedTuple):
+    """An ``exited`` job has an ``exit_code``, and one that was ``not_run`` has a ``cause``."""
+
+    state: str
+    exit_code: int | None = None
+    cause: str | None = None
+    log: bytes = b""
+
+
+def read_report(console: bytes, job_id: str) -> JobReport | None:
+    """Return the job's report, or None if the guest has not mentioned the job. The first result counts."""
+    start = re.escape(f"{PREFIX} {job_id} ")
+    end = re.search(f"{start}(?:{_END})".encode(), console)
+    if end is None:
+        return JobReport(RUNNING) if f"{PREFIX} {job_id} {RUNNING};".encode() in console else None
+
+    found = re.finditer(f"{start}{_PIECE}".encode(), console[: end.start()])
+    pieces = {int(each[1]): base64.b64decode(each[2]) for each in found}
+    count = max(pieces, default=-1) + 1
+    log = b"".join(pieces.get(number, _LOST_PIECE) for number in range(count))[-LOG_BYTES:]
+
+    state, *details = (word.decode() for word in end.groups() if word)
+    if state == EXITED:
+        return JobReport(state, exit_code=min(int(details[0]), 255), log=log)
+    return JobReport(state, cause=details[0] if details else None, log=log)
+
+
+def report_lines(job_id: str, report: JobReport) -> bytes:
+    """Return what a simulated guest prints for this report."""
+    log = report.log[-LOG_BYTES:]
+    pieces = (log[start : start + PIECE_BYTES] for start in range(0, len(log), PIECE_BYTES))
+    lines = [f"log {number} {base64.b64encode(piece).decode()}" for number, piece in enumerate(pieces)]
+    details = {EXITED: f" {report.exit_code}", NOT_RUN: f" {report.cause}"}
+    lines.append(report.state + details.get(report.state, ""))
+    return "".join(f"\n{PREFIX} {job_id} {line};\n" for line in lines).encode()
+
+
+def without_job_log(console: bytes) -> bytes:
+    return _LOG_LINE.sub(b"", console)
+
+
+def explain(cause: str | None) -> str:
+    """Return why a job was not run. The sentence has none of the guest's own words."""
+    recipe = (cause or "").partition(".")[0]
+    if recipe in RECIPES:
+        return f"The {RECIPES[recipe].title} recipe failed."
+    return _CAUSES.get(cause or "", "The guest did not start the job.")
+
+
+def log_text(log: bytes) -> str:
+    """Return a log without control characters, except for newlines and tabs. A progress bar keeps its last state."""
+    text = _ESCAPE_SEQUENCE.sub("", log.decode(errors="replace"))
+    lines = (line.rstrip("\r").rpartition("\r")[2] for line in text.split("\n"))
+    return "".join(each if each.isprintable() or each in "\n\t" else " " for each in "\n".join(lines))

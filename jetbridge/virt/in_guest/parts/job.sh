@@ -1,0 +1,126 @@
+# Runs the job of this start at most once, in a unit of its own. model/job_report.py reads its lines.
+# The guest never powers off by itself: the host stops it after the result.
+
+job_marker=$root/var/lib/jetbridge-jobs/$job_id
+job_log=$root/var/log/jetbridge-jobs/$job_id.log
+job_folder=$root/run/jetbridge-job
+
+# Opens the port for each line, because a getty that starts or stops hangs it up.
+print_job_line() {
+    for port in "$root/dev/ttyS0" "$root/dev/ttyAMA0"; do
+        [ ! -e "$port" ] || printf '\n%s %s %s;\n' "$job_prefix" "$job_id" "$1" >>"$port"
+    done 2>/dev/null
+}
+
+# end_job RESULT [LOG]. Everything is printed twice, because other output can cut a line.
+end_job() {
+    echo "$1" >"$job_marker"
+    pieces=$(tail -c "$job_log_bytes" "${2:-$job_log}" | base64 -w $((job_piece_bytes * 4 / 3)))
+    for _ in 1 2; do
+        number=0
+        for piece in $pieces; do
+            print_job_line "log $number $piece"
+            number=$((number + 1))
+        done
+    done
+    print_job_line "$1"
+    print_job_line "$1"
+}
+
+# Runs early in the boot, before logind.
+prepare_for_job() {
+    if [ -e "$job_marker" ]; then
+        earlier_result=$(cat "$job_marker")
+        end_job "${earlier_result:-interrupted}"
+        return
+    fi
+    # Otherwise the owner's logout would delete the shared memory of PyTorch's data loaders.
+    mkdir -p "$root/run/systemd/logind.conf.d"
+    printf '[Login]\nRemoveIPC=no\n' >"$root/run/systemd/logind.conf.d/jetbridge-job.conf"
+}
+
+# The command is in a file, so that neither systemd nor the user's shell expands it.
+write_job_files() {
+    shell=$(awk -F: -v name="$login" '$1 == name { print $7 }' "$root/etc/passwd")
+    case $shell in '' | *csh) shell=/bin/sh ;; esac # csh takes no command as a login shell
+    mkdir -p "$job_folder" && install -m 600 -o "$login" /dev/null "$job_folder/begun" || return
+    {
+        echo "echo yes >'$job_folder/begun'"
+        printf 'exec '
+        echo "$job_command" | base64 -d
+    } >"$job_folder/command" || return
+    echo "exec '$shell' -l -c 'exec /bin/sh $job_folder/command' >>'$job_log' 2>&1" >"$job_folder/login"
+}
+
+# At a shutdown, the units in After= stay until the job has saved its checkpoint.
+write_job_unit() {
+    mounts=$(systemctl list-units --type=mount --state=active --plain --full --no-legend | awk '{ printf " %s", $1 }')
+    cat >"$root/run/systemd/system/jetbridge-job.service" <<END
+[Unit]
+Description=The job of Jetbridge
+After=network.target nss-lookup.target docker.service nvidia-fabricmanager.service nvidia-persistenced.service$mounts
+
+[Service]
+User=$login
+WorkingDirectory=~
+Environment=PYTHONUNBUFFERED=1
+EnvironmentFile=-/etc/environment
+ExecCondition=/bin/sh -c '! test -s $job_folder/begun'
+ExecStart=/bin/sh $job_folder/login
+ExecStop=+/bin/sh $root$script job-stopping
+ExecStopPost=+/bin/sh $root$script job-ended
+TimeoutStopSec=$job_save_seconds
+IgnoreSIGPIPE=no
+OOMPolicy=continue
+TasksMax=infinity
+END
+}
+
+# The marker is on the disk before the command starts, so no later boot repeats the job.
+mark_job() {
+    mkdir -p "${job_marker%/*}" "${job_log%/*}" && touch "$job_marker" &&
+        install -m 600 -o "$login" /dev/null "$job_log" && ln -sf "$job_log" "$root$job_link" && sync
+}
+
+start_job() {
+    [ ! -e "$job_marker" ] || return 0
+    mark_job || { end_job 'not_run disk-full'; return; }
+    for recipe in $chosen; do
+        result=$(cat "$results/$recipe")
+        case $result in done | no-gpu | driver-removed) continue ;; esac
+        end_job "not_run $recipe.$result" "$root/var/log/jetbridge-$recipe.log"
+        return
+    done
+    if write_job_files && write_job_unit && systemctl start --no-block jetbridge-job.service; then
+        print_job_line running
+        print_job_line running
+    else
+        end_job 'not_run no-unit'
+    fi
+}
+
+# systemd sets MAINPID only while the command still runs.
+note_job_stopping() {
+    [ -z "${MAINPID-}" ] || touch "$job_folder/interrupted"
+}
+
+# Prints the exit code as a shell would. For a killed command, systemd gives the signal's name.
+job_exit_code() {
+    [ "${EXIT_CODE-}" != exited ] || { echo "${EXIT_STATUS-}"; return; }
+    for number in $(seq 31); do
+        [ "$(kill -l "$number")" != "${EXIT_STATUS-}" ] || { echo $((128 + number)); return; }
+    done
+    echo 255
+}
+
+report_job_end() {
+    if [ -s "$job_marker" ]; then
+        return
+    elif [ -e "$job_folder/interrupted" ]; then
+        end_job interrupted
+    elif [ -s "$job_folder/begun" ]; then
+        end_job "exited $(job_exit_code)"
+    else
+        end_job 'not_run login-shell'
+    fi
+}
