@@ -79,6 +79,7 @@ class Changes(TypedDict, total=False):
     paused_on_full_disk: bool
     footprint: Footprint
     preempted_at: datetime | None
+    asker_id: str | None
     rescue_image: str | None
     lacks_login_hook: bool
     time_limit_seconds: int | None

@@ -97,6 +97,8 @@ class Notice:
     ended_at: datetime | None = None
     dismissed: bool = False
     id: int = 0
+    asker_id: str | None = None
+    dismissed_by_asker: bool = False
 
     @property
     def sentence(self) -> Sentence:

@@ -157,6 +157,7 @@ class Server:
     time_limit_seconds: int | None = None  # set by an administrator, beside that of its flavor
     detached_volumes: tuple[str, ...] = ()  # while its host was down, so that its guest may still have them
     recipe_report: RecipeReport | None = None
+    asker_id: str | None = None  # the user who asked for its present turn, unless that was its owner
 
     @property
     def listed_volumes(self) -> tuple[BlockDevice, ...]:

@@ -54,6 +54,7 @@ instances = Table(
     Column("paused_on_full_disk", Boolean),
     Column("footprint", short_text(16)),  # how much of its flavor the server holds; NULL means all
     Column("preempted_at", moment()),
+    Column("asker_id", short_text(255)),
     Column("shelved_image", short_text(36), index=True),
     Column("rescue_image", short_text(36)),
     Column("login_offer", long_text()),
