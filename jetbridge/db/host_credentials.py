@@ -68,7 +68,7 @@ def redeem(conn: Connection, token: str, credential: str, now: datetime) -> None
         expired_at = conn.scalar(sa.select(_t.token_expires_at).where(_t.token == token))
         cause = "It may also have been replaced by a newer token, or lost in a restore."
         if expired_at is not None:
-            cause = f"It ended at {expired_at:%F %R} UTC, and the controller's clock says {now:%F %R}."
+            cause = f"It ended at {expired_at:%F %R} UTC, and the controller's clock says {now:%F %R} UTC."
         raise Forbidden(f"The token has expired, was used or was revoked. {cause} {_NEW_TOKEN_ADVICE}")
 
 

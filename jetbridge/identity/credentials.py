@@ -71,7 +71,7 @@ def end(conn: Connection, credentials: Iterable[ApplicationCredential]) -> None:
 def principal_of(credential: ApplicationCredential, user: Principal) -> Principal:
     """Return the caller that the credential stands for now. Raises ``Unauthorized``."""
     if credential.expires_at is not None and credential.expires_at <= utcnow():
-        raise Unauthorized(reason=f"the application credential expired at {credential.expires_at.isoformat()} (UTC)")
+        raise Unauthorized(reason=f"the application credential expired at {credential.expires_at:%Y-%m-%dT%H:%M:%SZ}")
     roles = credential.roles & user.roles
     if not roles or credential.project_id != user.project_id:
         raise Unauthorized(reason="the user no longer has any role of the application credential in its project")

@@ -19,7 +19,9 @@ _TIME = re.compile(
     """,
     re.VERBOSE | re.ASCII,
 )
-_EXAMPLE = "write a time such as 2026-01-31T12:00:00Z or 2026-01-31 09:30+01:00"
+_NAMED_ZONE = re.compile(r"(?P<time>.+) (?P<zone>[A-Z]{1,4}T|[A-Z]+/[A-Z_/]+)", re.IGNORECASE)
+"""It is refused, because an abbreviation such as CST or IST means several zones."""
+_EXAMPLE = "write a time such as 2026-01-31T12:00:00Z or 2026-01-31 09:30 UTC+1"
 _ZONES = (timedelta(hours=-12), timedelta(hours=14))
 
 
@@ -28,7 +30,9 @@ def read_time(text: str, after: datetime | None = None) -> datetime:
 
     With ``after``, a time without a date is accepted, and means its next occurrence.
     """
-    found = _TIME.fullmatch(" ".join(text.upper().split()))
+    found = _match(text)
+    if not found and (named := _NAMED_ZONE.fullmatch(text.strip())) and _match(named["time"]):
+        raise ValueError(f"give the zone as its offset from UTC, not as {named['zone']}; {_EXAMPLE}")
     if not found or not (found["date"] or found["colon"] or found["half"]):
         raise ValueError(_EXAMPLE)
     zone = timezone(_offset(found))
@@ -44,6 +48,15 @@ def read_time(text: str, after: datetime | None = None) -> datetime:
         return when.astimezone(UTC).replace(tzinfo=None)
     except (ValueError, OverflowError) as error:
         raise ValueError(f"{error}; {_EXAMPLE}") from None
+
+
+def has_zone(text: str) -> bool:
+    found = _match(text)
+    return bool(found and (found["zone"] or found["sign"]))
+
+
+def _match(text: str) -> re.Match[str] | None:
+    return _TIME.fullmatch(" ".join(text.upper().split()))
 
 
 def _date(text: str) -> date:

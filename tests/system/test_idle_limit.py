@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from jetbridge.cli.main import run
+from jetbridge.cli.shared.times import local_time
 from tests.servers.databases import SERVERS
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.joined import JoinedCloud
@@ -57,7 +58,10 @@ def test_an_idle_server_is_warned_and_then_gives_its_devices_to_a_waiting_reques
     assert entry["expected_start"] > release_at
     monkeypatch.setenv("JETBRIDGE_PASSWORD", "secret")
     assert run(["servers", "--url", loads.cloud.url, "--user", "ana"]) == 0
-    assert f"will be shut down and released from {release_at} on, if a waiting request" in capsys.readouterr().err
+    assert (
+        f"will be shut down and released from {local_time(release_at)} on, if a waiting request"
+        in capsys.readouterr().err
+    )
 
     loads.live(UNTIL_DUE - 1, {idle.id: IDLE})
     assert loads.idle_actions(idle.id) == ["idle_warning"]

@@ -2,6 +2,7 @@
 
 import pytest
 
+from jetbridge.cli.shared.times import local_time
 from tests.system.promises import WITH_DRIVE, one_host, promise_findings, team  # noqa: F401
 from tests.system.queues import gpus, limit
 from tests.system.reservations import in_hours
@@ -48,7 +49,7 @@ def test_deadline_names_the_end_of_a_reservation_that_comes_first(lab, capsys, s
     flavor = lab.flavor(gpus(1) | specs)
     reservation = lab.reserve(flavor)
     assert lab.command_line("deadline", lab.run(flavor), user="ana") == 0
-    assert (f"stops at {reservation['end']}" in capsys.readouterr().err) == stops_with_it
+    assert (f"stops at {local_time(reservation['end'])}" in capsys.readouterr().err) == stops_with_it
 
 
 def test_a_reservation_for_a_running_server_warns_that_it_does_not_keep_it_running(lab, capsys):

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.cli.shared.failures import UNREACHABLE, USAGE
+from jetbridge.cli.shared.times import local_time
 from jetbridge.virt.simulated.disks import read_data
 from tests.system import drives
 from tests.system.backups import HOSTS, Nightly
@@ -195,7 +196,7 @@ def test_an_old_backup_is_named_with_its_date_and_one_from_a_wrong_clock_hides_n
     assert (outcome["failed"], read_data(disk_of(misdated)), read_data(disk_of(old))) == ([], "later", old.id)
     [warning], [left] = outcome["warnings"], outcome["left_behind"]
     assert warning["id"] == old.id
-    assert f"its data of {saved.time.astimezone():%Y-%m-%d %H:%M}, which is older than the rest" in warning["text"]
+    assert f"its data of {local_time(saved.time)}, which is older than the rest" in warning["text"]
     assert left["text"].endswith(f"run: jetbridge backups restore {misdated.id} --snapshot {ahead.id[:8]}")
     assert nightly.restored(misdated) == "later"
     assert nightly.restored(misdated, "--snapshot", ahead.id[:8]) == misdated.id

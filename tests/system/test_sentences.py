@@ -94,7 +94,7 @@ def test_the_only_gpu_is_named_although_memory_ran_out_first(machine):
     assert "secret" not in str(sentence)
     output = machine.command("explain", "--flavor", machine.generated, code=1)
     assert output.startswith("The Tesla T4 is in use until about ")
-    assert "UTC" not in output.splitlines()[0]
+    assert " UTC" in output.splitlines()[0]
 
 
 def test_the_dry_run_of_a_flavor_that_waits_says_so(machine):

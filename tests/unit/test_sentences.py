@@ -2,9 +2,7 @@
 
 import re
 import shlex
-import time
-from datetime import UTC, datetime, timedelta
-from zoneinfo import ZoneInfo
+from datetime import datetime
 
 import pytest
 
@@ -13,6 +11,7 @@ from jetbridge.client.waiting import failure
 from jetbridge.sentences import Sentence, wording
 from jetbridge.sentences.sentence import WORDS
 from tests.plain_words import jargon
+from tests.zones import in_zone
 
 EVENING = datetime(2031, 3, 4, 18, 0)
 
@@ -27,7 +26,7 @@ def test_a_busy_gpu_is_named_with_its_end_and_the_way_into_the_queue():
     sentence = Sentence.of("busy.gpu", gpu="A100", until=EVENING, remedy="queue", wait="2d", server="train")
     assert sentence.view() == {
         "code": "busy.gpu",
-        "text": "The A100 is in use until about 18:00 UTC on 4 Mar. You can join the queue.",
+        "text": "The A100 is in use until about 2031-03-04 18:00 UTC. You can join the queue.",
         "parts": ["The A100 is in use until about ", {"time": "2031-03-04T18:00:00Z"}, "."],
         "advice": "You can join the queue.",
         "remedy": "queue",
@@ -36,23 +35,12 @@ def test_a_busy_gpu_is_named_with_its_end_and_the_way_into_the_queue():
     }
 
 
-def test_a_text_for_mail_states_its_zone():
-    sentence = Sentence.of("stopped.idle", at=EVENING, remedy="")
-    assert sentence.text(ZoneInfo("Asia/Tokyo")) == "The server was stopped at 03:00 JST on 5 Mar, because it was idle."
-
-
-def test_a_terminal_shows_local_time_and_a_date_only_for_another_day(monkeypatch):
-    with monkeypatch.context() as patch:
-        patch.setenv("TZ", "XXX-2")
-        time.tzset()
-        now = datetime.now(UTC).replace(tzinfo=None)
-        today = said(Sentence.of("busy.gpu", gpu="T4", until=now).view(), advice=False)
-        later = said(Sentence.of("stopped.idle", at=EVENING, server="a b").view())
-    time.tzset()
-    assert today == f"The T4 is in use until about {now + timedelta(hours=2):%H:%M}."
-    assert later == (
-        "The server was stopped at 20:00 on 4 Mar, because it was idle. You can start it again: `jetbridge start 'a b'`"
-    )
+def test_a_terminal_shows_local_time_with_its_zone():
+    with in_zone("XXX-2"):
+        assert said(Sentence.of("stopped.idle", at=EVENING, server="a b").view()) == (
+            "The server was stopped at 2031-03-04 20:00 UTC+2, because it was idle. You can start it again:"
+            " `jetbridge start 'a b'`"
+        )
 
 
 @pytest.mark.parametrize("code", WORDS)

@@ -335,7 +335,9 @@ def _refusal(call: Call, new: NewReservation, spec: RequestSpec, start: datetime
         "message": error.message,
         "earliest": timestamp(earliest),
     }
-    body["sentence"] = Sentence.of("refused.reservation", earliest=earliest).view()
+    # A sentence shows no seconds, and its time must be granted when it is typed back.
+    whole_minute = earliest and earliest + (datetime.min - earliest) % timedelta(minutes=1)
+    body["sentence"] = Sentence.of("refused.reservation", earliest=whole_minute).view()
     return JSONResponse({"error": body}, error.http_status)
 
 

@@ -20,6 +20,7 @@ from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import note, print_json, print_table
 from jetbridge.cli.shared.prompts import read_password
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time
 from jetbridge.reasons import counted
 
 if TYPE_CHECKING:
@@ -168,7 +169,7 @@ def remove(service: Service, name: Name) -> None:
 def problems(health: ChannelHealth) -> Iterator[str]:
     """Describe what is wrong with a channel."""
     if health["error"]:
-        yield f"failing since {health['failing_since']}: {health['error']}"
+        yield f"failing since {local_time(health['failing_since'])}: {health['error']}"
     if health["refused"]:
         yield f"{counted(health['refused'], 'notice')} to retry: {health['refusal']}"
     if health["given_up"]:

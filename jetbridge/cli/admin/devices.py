@@ -13,6 +13,7 @@ from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.options import Json, runs_subcommand
 from jetbridge.cli.shared.own_servers import Others, resolve
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time
 
 if TYPE_CHECKING:
     from jetbridge.views.devices import DeviceView
@@ -128,7 +129,7 @@ def cleaning_note(device: DeviceView) -> str | None:
     if cleaning is None or cleaning["state"] in ("done", "cut"):  # "cut": the cleaner was interrupted
         return f"used, and not cleaned yet: {clean_command}"
     if cleaning["state"] == "running":
-        return f"cleaner running since {cleaning['started_at']}"
+        return f"cleaner running since {local_time(cleaning['started_at'])}"
     output_note = f"; its last lines: {cleaning['output']}" if cleaning["output"] else ""
     return f"{cleaning['reason']} (after {cleaning['seconds'] or 0:.1f} s){output_note}; fix the cause, then run: {clean_command}"
 

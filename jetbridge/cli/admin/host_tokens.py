@@ -9,6 +9,7 @@ import typer
 
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time
 
 Name = Annotated[str, typer.Argument(help="The host's name in Jetbridge.")]
 
@@ -47,7 +48,7 @@ def token(
     if all(is_local(urlsplit(f"//{each}").hostname or "") for each in issued["addresses"]):
         warn("no other machine can reach the token's addresses. Check [hosts]listen and the network, or give --address")
     note(
-        f"run `jetbridge join TOKEN` as root on {name} before {issued['expires_at']}."
+        f"run `jetbridge join TOKEN` as root on {name} before {local_time(issued['expires_at'])}."
         f" It must reach one of {', '.join(issued['addresses'])}"
     )
 

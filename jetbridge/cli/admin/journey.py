@@ -10,6 +10,7 @@ import typer
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.own_servers import Others, Server, resolve
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import table_time
 
 if TYPE_CHECKING:
     from jetbridge.views.journeys import ServerJourneys
@@ -75,7 +76,7 @@ def lines(result: ServerJourneys) -> Sequence[Sequence[tuple[str, str]]]:
             ]
         )
     for request in result["requests"]:
-        heading = f"{request['request_id']}  {request['started_at']}  {_ms(request['seconds'])}"
+        heading = f"{request['request_id']}  {table_time(request['started_at'], exact=True)}  {_ms(request['seconds'])}"
         shown.append([(heading, "dim")])
         hops = [f"{'  ' * span['depth']}{span['from']} -> {span['to']}" for span in request["spans"]]
         width = max(map(len, hops), default=0)

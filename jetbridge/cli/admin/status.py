@@ -13,6 +13,7 @@ from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, console, print_json
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time, with_local_times
 from jetbridge.model.way_out import outdated_agents
 from jetbridge.reasons import counted, some
 
@@ -82,7 +83,7 @@ def status(service: Service, as_json: Json = False) -> None:
         _problems,
     ):
         for text, style in section(report):
-            out.print(text, style=style, markup=False)
+            out.print(with_local_times(text), style=style, markup=False)
 
 
 def _services(report: StatusView) -> Lines:
@@ -90,7 +91,7 @@ def _services(report: StatusView) -> Lines:
     for service in report["services"]:
         down = service["state"] == "down"
         # A clean shutdown clears the heartbeat time.
-        last_seen = f"last seen {service['last_seen_up']}" if service["last_seen_up"] else "stopped"
+        last_seen = f"last seen {local_time(service['last_seen_up'])}" if service["last_seen_up"] else "stopped"
         suffix = f", {last_seen}" if down else ""
         yield f"{service['binary']} on {service['host']}: {service['state']}{suffix}", "red" if down else None
 
@@ -119,7 +120,7 @@ def _hosts(report: StatusView) -> Lines:
         yield f"down     {', '.join(names)}{more}", "red"
     for each in report.get("failed_hosts", ()):
         cause = f"server {each['server']} failed there, but not on another host: {cell(each['error'])}"
-        yield f"hosts    {each['host']} is chosen last until {each['until']}: {cause}", "yellow"
+        yield f"hosts    {each['host']} is chosen last until {local_time(each['until'])}: {cause}", "yellow"
 
 
 def _links(report: StatusView) -> Lines:

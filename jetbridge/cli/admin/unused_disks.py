@@ -13,6 +13,7 @@ from jetbridge.cli.shared import own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json, runs_subcommand
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import table_time
 
 REQUEST_SECONDS = 3600.0
 """Before it answers, the service may have to checksum a large image."""
@@ -51,7 +52,7 @@ def list_disks(service: Service, context: typer.Context, host: Host = None, as_j
             each["name"] or each["server"],
             each["guest"],
             None if each["size"] is None else size_text(each["size"]),
-            each["modified"],
+            table_time(each["modified"]),
         )
         for each in found
     ]

@@ -13,6 +13,7 @@ from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import ConfigFile, Json, StateDir
 from jetbridge.cli.shared.output import note, print_json, print_table, warn
 from jetbridge.cli.shared.prompts import read_password
+from jetbridge.cli.shared.times import local_time, table_time
 from jetbridge.client.locations import clouds_to_query, selected_cloud
 from jetbridge.errors import Invalid
 from jetbridge.limits import INVITATION_HOURS
@@ -106,7 +107,7 @@ def _print_invitation(invited: InvitedUser, as_json: bool) -> None:
     from jetbridge.client.proxies import is_local
     from jetbridge.formats.invitation import Invitation
 
-    url, expiry = invited["invitation"]["url"], invited["invitation"]["expires_at"]
+    url, expiry = invited["invitation"]["url"], local_time(invited["invitation"]["expires_at"])
     if is_local(urlsplit(url).hostname or ""):
         warn("the invitation works only on the service's machine. `jetbridge init --listen ADDRESS` allows others")
     if as_json:
@@ -249,5 +250,5 @@ def list_users(
     if any(each["invitation_expires_at"] or each["status"] != "active" for each in found):
         columns += ["status", "invitation_expires_at"]
         for row, each in zip(rows, found, strict=True):
-            row.extend([each["status"], each["invitation_expires_at"]])
+            row.extend([each["status"], table_time(each["invitation_expires_at"])])
     print_table(columns, rows, empty="no users")

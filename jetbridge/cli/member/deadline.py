@@ -8,8 +8,9 @@ import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.own_servers import Others, command_for, resolve, table_time
+from jetbridge.cli.shared.own_servers import Others, command_for, resolve
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time, table_time
 
 
 @with_service
@@ -81,5 +82,5 @@ def deadline(
             note(f"its limit of {format_duration(own)} starts when it next gets its devices")
         if (end := one["reservation_end"]) and (not one["deadline"] or end < one["deadline"]):
             note(
-                f"server {one['name']} stops at {table_time(end)}, with its reservation. See `jetbridge reservation change`"
+                f"server {one['name']} stops at {local_time(end)}, with its reservation. See `jetbridge reservation change`"
             )

@@ -8,8 +8,9 @@ from jetbridge.cli.member.notices import print_current
 from jetbridge.cli.shared import guest_state, own_servers
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
-from jetbridge.cli.shared.sentences import is_waiting, local_time, said
+from jetbridge.cli.shared.sentences import is_waiting, said
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import table_time
 
 if TYPE_CHECKING:
     from jetbridge.views.servers import ServerView
@@ -51,7 +52,7 @@ def list_servers(service: Service, as_json: Json = False) -> None:
             each["name"],
             state_of(each),
             guest_state.gpus_with_cuda(each, own_servers.gpus_of(each)) or None,
-            local_time(deadlines[each["id"]]) if each["id"] in deadlines else None,
+            table_time(deadlines[each["id"]]) if each["id"] in deadlines else None,
             each["user"],
         )
         for each in servers

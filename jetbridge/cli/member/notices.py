@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from datetime import datetime
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -13,6 +12,7 @@ from jetbridge.cli.shared.options import Json, runs_subcommand
 from jetbridge.cli.shared.output import cell, note, print_json
 from jetbridge.cli.shared.sentences import said
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
@@ -59,8 +59,7 @@ def list_notices(
         note("you have no notices" if everything else "you have no current notices. --all shows earlier ones")
     else:
         for each in reversed(found):
-            time = datetime.fromisoformat(each["created_at"]).astimezone()
-            typer.echo(f"{time:%Y-%m-%d %H:%M}  {cell(each['title'])}\n    {_said(each)}")
+            typer.echo(f"{local_time(each['created_at'])}  {cell(each['title'])}\n    {_said(each)}")
     if dismiss and (ids := [each["id"] for each in found if each["current"]]):
         client.notices.dismiss(ids)
 

@@ -7,8 +7,9 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.own_servers import Others, resolve, table_time
+from jetbridge.cli.shared.own_servers import Others, resolve
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import table_time
 
 COLUMNS = ("POSITION", "SERVER", "PROJECT", "ACTION", "FLAVOR", "EXPECTED START", "WAITS UNTIL", "REASON")
 

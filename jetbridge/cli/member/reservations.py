@@ -12,6 +12,8 @@ from jetbridge.cli.shared import own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time, table_time, with_local_times
+from jetbridge.cli.shared.typed_times import TIME_HELP, with_zone
 
 if TYPE_CHECKING:
     from jetbridge.views.reservations import ReservationView
@@ -19,6 +21,9 @@ if TYPE_CHECKING:
 reservation = typer.Typer(no_args_is_help=True, help="Reserve GPUs for a period.")
 
 Key = Annotated[str, typer.Argument(metavar="RESERVATION", help="Name or id.")]
+
+_JUST_NOW = timedelta(minutes=4)
+"""A time of day that has just passed means today. The API accepts a start of up to five minutes ago."""
 
 
 @reservation.command()
@@ -28,9 +33,7 @@ def create(
     duration: Annotated[str, typer.Option(help="How long, such as 90m, 8h or 2d.")],
     flavor: Annotated[str | None, typer.Option(help="Name or id of the servers' flavor.")] = None,
     count: Annotated[int, typer.Option(min=1, help="The number of servers.")] = 1,
-    start: Annotated[
-        str, typer.Option(help="now, a delay such as +2h, or a time such as 2026-01-31T09:00+01:00. UTC by default.")
-    ] = "now",
+    start: Annotated[str, typer.Option(help=f"now, a delay such as +2h, or a time {TIME_HELP}")] = "now",
     server: Annotated[
         str | None, typer.Option(help="Instead of --flavor: an existing server, on a host where it can start.")
     ] = None,
@@ -49,7 +52,7 @@ def create(
 
       jetbridge reservation create --flavor gpu --count 2 --start +1d --duration 8h
 
-      jetbridge reservation create --server train --start 2026-01-31T09:00Z --duration 2d
+      jetbridge reservation create --server train --start "2026-01-31 09:00 UTC+1" --duration 2d
     """
     from jetbridge.cli.shared.output import warn
 
@@ -64,7 +67,7 @@ def create(
     )
     _print_one(created["reservation"], as_json)
     if warning := created["warning"]:
-        warn(warning)
+        warn(with_local_times(warning))
 
 
 @reservation.command("list")
@@ -94,8 +97,8 @@ def list_reservations(
             one["project_name"],
             one["flavor"]["name"],
             one["count"],
-            one["start"],
-            one["end"],
+            table_time(one["start"], exact=True),
+            table_time(one["end"], exact=True),
             _status(one),
             one["id"],
         )
@@ -127,7 +130,7 @@ def change(
     extend: Annotated[str | None, typer.Option(metavar="DURATION", help="End this much later, such as 2h.")] = None,
     shorten: Annotated[str | None, typer.Option(metavar="DURATION", help="End this much earlier.")] = None,
     duration: Annotated[str | None, typer.Option(help="The whole length, from its start.")] = None,
-    end: Annotated[str | None, typer.Option(help="A time such as 2026-01-31T18:00+01:00. UTC by default.")] = None,
+    end: Annotated[str | None, typer.Option(help=f"A time {TIME_HELP}")] = None,
     as_json: Json = False,
 ) -> None:
     """Extend or shorten a reservation.
@@ -150,7 +153,13 @@ def change(
     elif shorten is not None:
         by = -_delta("--shorten", shorten)
     reservations = service.connect().reservations
-    if by is not None:
+
+    def earliest_end() -> datetime:
+        return max(datetime.fromisoformat(reservations.show(key)["start"]), datetime.now(UTC))
+
+    if end is not None:
+        end = with_zone("--end", end, earliest_end)
+    elif by is not None:
         end = f"{datetime.fromisoformat(reservations.show(key)['end']) + by:%Y-%m-%dT%H:%M:%SZ}"
     _print_one(reservations.change(key, end=end, duration=duration), as_json)
 
@@ -193,7 +202,7 @@ def _start(text: str) -> str:
 
     text = text.strip()
     if text.lower() == "now" or (text[:1].isdigit() and parse_duration(text) is None):
-        return text
+        return with_zone("--start", text, lambda: datetime.now(UTC) - _JUST_NOW)
     if not text.startswith("+"):
         raise CliError(
             f"invalid --start {text!r}: write now, a delay such as +2h, or a time such as 2026-01-31T09:00+01:00", USAGE
@@ -224,11 +233,12 @@ def _print_one(view: ReservationView, as_json: bool) -> None:
     fields: dict[str, object] = {"id": view["id"], "name": view["name"] or None}
     if server := view["server"]:
         fields["for server"] = server["name"]
-    fields.update(flavor=view["flavor"]["name"], count=view["count"], start=view["start"], end=view["end"])
+    fields.update(flavor=view["flavor"]["name"], count=view["count"])
+    fields.update(start=table_time(view["start"], exact=True), end=table_time(view["end"], exact=True))
     if view["ready"] != view["start"]:
-        fields["ready"] = view["ready"]
+        fields["ready"] = table_time(view["ready"], exact=True)
     if view["stop"] != view["end"]:
-        fields["stop"] = view["stop"]
+        fields["stop"] = table_time(view["stop"], exact=True)
     fields["status"] = _status(view)
     fields["servers"] = ", ".join(each["name"] for each in view["servers"]) or None
     if view["carrying_on"]:
@@ -246,6 +256,6 @@ def _warn_at_risk(views: Sequence[ReservationView]) -> None:
         if view["at_risk"]:
             warn(
                 f"reservation {view['name'] or view['id']} is at risk: no host has room for {view['missing']} of its"
-                f" {view['count']} servers from {view['start']}: {view['risk']}."
+                f" {view['count']} servers from {local_time(view['start'])}: {view['risk']}."
                 " An admin finds the cause with `jetbridge audit`, `jetbridge devices health` and `jetbridge hosts`."
             )

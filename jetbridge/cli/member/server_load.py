@@ -14,6 +14,7 @@ from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.own_servers import Others, resolve
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time
 
 if TYPE_CHECKING:
     from jetbridge.views.load import LoadHistory, ServerLoad
@@ -98,12 +99,14 @@ def idle_notice(server: ServerLoad | ServerView) -> str | None:
     """Say what the idle limit means for the server now."""
     idle, name = server["idle"], server["name"]
     if idle["release_at"]:
-        when = f"from {idle['release_at']} on" + (", if a waiting request needs its devices" * idle["only_when_needed"])
+        when = f"from {local_time(idle['release_at'])} on" + (
+            ", if a waiting request needs its devices" * idle["only_when_needed"]
+        )
         keep = f"jetbridge load {server['id']} --postpone 8h"
         return f"Server {name} is idle, and will be shut down and released {when}. Use it, or run `{keep}`."
     if idle["postponed_until"]:
-        return f"Server {name} is not released for being idle before {idle['postponed_until']}."
-    return f"Server {name} has been idle since {idle['since']}." if idle["since"] else None
+        return f"Server {name} is not released for being idle before {local_time(idle['postponed_until'])}."
+    return f"Server {name} has been idle since {local_time(idle['since'])}." if idle["since"] else None
 
 
 def _row(name: Figure, found: LoadHistory) -> Sequence[str | None]:

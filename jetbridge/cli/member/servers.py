@@ -17,6 +17,7 @@ from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.own_servers import Others, Server, resolve
 from jetbridge.cli.shared.sentences import said
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time
 from jetbridge.findings import Finding
 from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES, counted
 
@@ -185,7 +186,9 @@ def explanation(result: ServerExplanation) -> Sequence[tuple[str, str]]:
     for verdict in result["verdicts"]:
         if verdict["attempt"] != attempt:
             attempt = verdict["attempt"]
-            lines.append((f"attempt {attempt}, {verdict['created_at']}, {verdict['request_id']}", "dim"))
+            lines.append(
+                (f"attempt {attempt}, {local_time(verdict['created_at'], exact=True)}, {verdict['request_id']}", "dim")
+            )
         # If some hosts passed, those that only have other kinds of devices need no advice.
         lines += _verdict_lines(verdict, advised=verdict["rule"] != OTHER_DEVICES or attempt not in attempts_with_a_fit)
     if any(verdict["hosts"] is None for verdict in result["verdicts"]):

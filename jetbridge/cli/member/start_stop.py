@@ -14,8 +14,9 @@ from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.own_servers import Others, Server, resolve
 from jetbridge.cli.shared.prompts import agrees
-from jetbridge.cli.shared.sentences import local_time, said, text_of
+from jetbridge.cli.shared.sentences import said, text_of
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time
 from jetbridge.client.waiting import SHELVED, NeverStarted, holds_resources, is_off
 
 if TYPE_CHECKING:

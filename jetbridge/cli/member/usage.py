@@ -14,6 +14,8 @@ import typer
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time
+from jetbridge.cli.shared.typed_times import TIME_HELP, with_zone
 
 if TYPE_CHECKING:
     from jetbridge.views.usage import UsageReport, UsageRow
@@ -26,9 +28,11 @@ _NOT_TEXT = re.compile(r"\s*(?:[=+\-@'\uff1d\uff0b\uff0d\uff20].*|[\d.][\d\s.,:/
 @with_service
 def usage(
     service: Service,
-    start: Annotated[str | None, typer.Option(help="Date or time in UTC. Default: the start of this month.")] = None,
-    end: Annotated[str | None, typer.Option(help="Date or time in UTC, exclusive. Default: now.")] = None,
-    month: Annotated[str | None, typer.Option(help="One calendar month, such as 2026-03.")] = None,
+    start: Annotated[
+        str | None, typer.Option(help=f"A date or time, {TIME_HELP} Default: the start of this month.")
+    ] = None,
+    end: Annotated[str | None, typer.Option(help="Like --start, and exclusive. Default: now.")] = None,
+    month: Annotated[str | None, typer.Option(help="One calendar month in UTC, such as 2026-03.")] = None,
     by: Annotated[str, typer.Option(help="Any of project, user, model, class, server, day.")] = "project,user,model",
     project: Annotated[str | None, typer.Option(help="Only this project, by name or id.")] = None,
     as_csv: Annotated[bool, typer.Option("--csv", help="Print CSV.")] = False,
@@ -56,6 +60,9 @@ def usage(
         if start or end:
             raise CliError("give either --month, or --start and --end", USAGE)
         start, end = _month(month)
+    else:
+        start = start and with_zone("--start", start)
+        end = end and with_zone("--end", end)
     client = service.connect()
     report = client.usage.report(start=start, end=end, by=by, project=project)
     if as_json:
@@ -63,7 +70,7 @@ def usage(
     elif as_csv:
         write_csv(report)
     else:
-        period = f"from {report['start']} to {report['end']}"
+        period = f"from {local_time(report['start'])} to {local_time(report['end'])}"
         rows = [(*(row[name] for name in report["by"]), *_hours(row, "{:.2f}".format)) for row in report["rows"]]
         print_table(
             [*map(str.upper, report["by"]), "DEVICE-HOURS", "BUSY", "MEASURED"],

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 import shlex
-import sys
 from enum import Enum, auto
 from typing import TYPE_CHECKING, Annotated, Any, NamedTuple
 
@@ -13,7 +12,7 @@ import typer
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, CliError
 from jetbridge.cli.shared.output import cell, note
-from jetbridge.cli.shared.sentences import local_time
+from jetbridge.cli.shared.times import local_time
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
@@ -180,11 +179,6 @@ def command_for(verb: str, key: str) -> str:
 def stop_time(limit: DeadlineView) -> str | None:
     """Return when a server's time limit or reservation ends."""
     return min(filter(None, (limit["deadline"], limit["reservation_end"])), default=None)
-
-
-def table_time(timestamp: str | None) -> str | None:
-    """Format a time as `jetbridge list` does on a terminal. A program that reads the table gets ISO 8601."""
-    return local_time(timestamp) if timestamp and sys.stdout.isatty() else timestamp
 
 
 def gpus_of(server: ServerView) -> str:

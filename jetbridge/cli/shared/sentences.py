@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import sys
 from typing import TYPE_CHECKING
 
 from jetbridge.cli.shared.failures import FAILURE, CliError
 from jetbridge.cli.shared.output import cell
-from jetbridge.cli.shared.times import local_time
+from jetbridge.cli.shared.times import local_time, with_local_times
 
 if TYPE_CHECKING:
     from jetbridge.views.sentences import SentenceView
@@ -35,7 +36,8 @@ def text_of(error: CliError) -> str:
     headline = error.headline
     if not headline and error.sentence and error.sentence["code"] != "refused.other":
         headline = said(error.sentence)
-    return f"{headline}\ndetail: {error.message}" if headline else error.message
+    detail = with_local_times(error.message) if sys.stderr.isatty() else error.message
+    return f"{headline}\ndetail: {detail}" if headline else detail
 
 
 def is_waiting(server: ServerView) -> bool:

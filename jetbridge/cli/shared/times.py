@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import sys
-from datetime import datetime
+from datetime import UTC, datetime
 
 from jetbridge.sentences.times import show_time
 
@@ -16,9 +16,11 @@ def local_time(time: str | datetime, *, exact: bool = False) -> str:
     return show_time(datetime.fromisoformat(time) if isinstance(time, str) else time, exact=exact)
 
 
-def table_time(timestamp: str | None, *, exact: bool = False) -> str | None:
+def table_time(time: str | datetime | None, *, exact: bool = False) -> str | None:
     """Format a time for a table. A piped table keeps ISO 8601."""
-    return local_time(timestamp, exact=exact) if timestamp and sys.stdout.isatty() else timestamp
+    if time and sys.stdout.isatty():
+        return local_time(time, exact=exact)
+    return f"{time.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}" if isinstance(time, datetime) else time
 
 
 def with_local_times(message: str) -> str:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from jetbridge.cli.machine.backups.restic import Snapshot, local_time
+from jetbridge.cli.machine.backups.restic import Snapshot
 from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
 from jetbridge.cli.shared.output import cell
+from jetbridge.cli.shared.times import local_time
 from jetbridge.model.backup import Kind
 
 

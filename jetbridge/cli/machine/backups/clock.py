@@ -9,9 +9,10 @@ from datetime import UTC, datetime, timedelta
 
 import typer
 
-from jetbridge.cli.machine.backups.restic import Snapshot, in_order, local_time
+from jetbridge.cli.machine.backups.restic import Snapshot, in_order
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.output import warn
+from jetbridge.cli.shared.times import local_time
 from jetbridge.db.clock import utcnow
 from jetbridge.reasons import some
 

@@ -18,6 +18,7 @@ from jetbridge.cli.machine.backups.upkeep_commands import check, prune_, repair
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json, Password, User
 from jetbridge.cli.shared.output import note, print_json, print_table, warn
+from jetbridge.cli.shared.times import table_time
 from jetbridge.client.locations import SYSTEM
 
 if TYPE_CHECKING:
@@ -258,7 +259,7 @@ def list_(
     rows = (
         (
             each.id[:8],
-            f"{each.time.astimezone():%Y-%m-%d %H:%M}",
+            table_time(each.time),
             *map(each.tags.get, ("kind", "name", "project_name")),
             size_text(each.stored_size) if each.stored_size else None,
             each.subject,

@@ -19,10 +19,11 @@ from jetbridge.cli.machine.backups.control_plane import SavedControlPlane
 from jetbridge.cli.machine.backups.night import label
 from jetbridge.cli.machine.backups.plan import Inventory, Item, Plan, Record, Remark, Setting, Upload
 from jetbridge.cli.machine.backups.reports import Reports
-from jetbridge.cli.machine.backups.restic import Snapshot, local_time
+from jetbridge.cli.machine.backups.restic import Snapshot
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell, note, print_table, warn
 from jetbridge.cli.shared.progress import POLL_SECONDS
+from jetbridge.cli.shared.times import local_time, table_time
 from jetbridge.cli.shared.transfer import with_progress
 from jetbridge.client.api import Client
 from jetbridge.formats import archive
@@ -136,7 +137,7 @@ class DataRestore:
                 for key, name in plan.images.items()
             ),
             *(
-                (each.kind, name_of(each), local_time(each.date), "; ".join(each.differences) or None)
+                (each.kind, name_of(each), table_time(each.date), "; ".join(each.differences) or None)
                 for each in plan.items
             ),
             *((each.kind, name_of(each), "none", None) for each in plan.unsaved),

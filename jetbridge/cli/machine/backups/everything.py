@@ -17,11 +17,12 @@ from jetbridge.cli.machine.backups.data_restore import DataRestore
 from jetbridge.cli.machine.backups.data_restore import Outcome as Outcome
 from jetbridge.cli.machine.backups.night import label
 from jetbridge.cli.machine.backups.plan import Setting
-from jetbridge.cli.machine.backups.restic import Repository, local_time, worth_reading
+from jetbridge.cli.machine.backups.restic import Repository, worth_reading
 from jetbridge.cli.machine.backups.site import Site
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell, note, warn
 from jetbridge.cli.shared.prompts import confirm
+from jetbridge.cli.shared.times import local_time
 from jetbridge.client.api import Client
 from jetbridge.db.snapshot import installation_in
 from jetbridge.errors import DatabaseUnusable

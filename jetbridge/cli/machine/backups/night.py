@@ -15,10 +15,11 @@ from typing import Any, Final
 from jetbridge.cli.machine.backups.checks import Checks
 from jetbridge.cli.machine.backups.process import ResticError, Stalled
 from jetbridge.cli.machine.backups.reports import Reports
-from jetbridge.cli.machine.backups.restic import BAD_INDEX, REREAD_AFTER, Repository, Snapshot, local_time
+from jetbridge.cli.machine.backups.restic import BAD_INDEX, REREAD_AFTER, Repository, Snapshot
 from jetbridge.cli.machine.backups.retention import NotAllowed, Retention
 from jetbridge.cli.shared.failures import NOT_FOUND, UNREACHABLE, CliError
 from jetbridge.cli.shared.output import cell, note, warn
+from jetbridge.cli.shared.times import local_time
 from jetbridge.cli.shared.transfer import with_progress
 from jetbridge.client import transport
 from jetbridge.client.api import Client

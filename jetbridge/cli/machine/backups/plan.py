@@ -14,7 +14,8 @@ from functools import cached_property, partial
 
 from pydantic import BaseModel
 
-from jetbridge.cli.machine.backups.restic import CLOCK_SKEW, REREAD_AFTER, Snapshot, local_time
+from jetbridge.cli.machine.backups.restic import CLOCK_SKEW, REREAD_AFTER, Snapshot
+from jetbridge.cli.shared.times import local_time
 from jetbridge.formats import archive
 from jetbridge.model.backup import DataState, Kind
 from jetbridge.model.space import GIB

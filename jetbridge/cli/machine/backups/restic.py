@@ -22,6 +22,7 @@ from jetbridge.cli.machine.backups.local import LocalRepository, local_path
 from jetbridge.cli.machine.backups.process import Process, ResticError, Stalled, started, without_passwords
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell, note, warn
+from jetbridge.cli.shared.times import local_time
 from jetbridge.model.backup import TIMEOUT_SECONDS
 from jetbridge.reasons import some
 
@@ -91,10 +92,6 @@ class Snapshot:
             "left_out": self.left_out,
             "damaged": self.is_damaged,
         }
-
-
-def local_time(moment: datetime) -> str:
-    return f"{moment.astimezone():%Y-%m-%d %H:%M}"
 
 
 def in_order(snapshots: Iterable[Snapshot], now: datetime) -> list[Snapshot]:

@@ -13,6 +13,7 @@ from jetbridge.cli.shared.failures import FAILURE, USAGE, CliError
 from jetbridge.cli.shared.options import Json, Password, User
 from jetbridge.cli.shared.output import cell, note, print_json
 from jetbridge.cli.shared.prompts import agrees
+from jetbridge.cli.shared.times import local_time
 from jetbridge.client.locations import SYSTEM
 
 if TYPE_CHECKING:
@@ -105,7 +106,7 @@ def _restore_one(
     site: Site, source: Repository, key: str, prefix: str | None, options: dict[str, Any], yes: bool, as_json: bool
 ) -> None:
     from jetbridge.cli.machine.backups import choice, clock
-    from jetbridge.cli.machine.backups.restic import local_time, worth_reading
+    from jetbridge.cli.machine.backups.restic import worth_reading
     from jetbridge.cli.member.export import check_import, send_import
     from jetbridge.model.backup import Kind
 

@@ -21,6 +21,7 @@ from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.client.locations import SYSTEM
 from jetbridge.errors import JetbridgeError
 from jetbridge.reasons import some
+from jetbridge.sentences.times import show_time
 
 if TYPE_CHECKING:
     from jetbridge.cli.machine.backups.night import Night
@@ -121,12 +122,12 @@ def _failure_noted(root: Path) -> Iterator[None]:
     from jetbridge.files.backup_notes import BackupNotes
     from jetbridge.install.backup_timer import BackupTimer
 
-    began, failure = datetime.now(UTC).astimezone(), None
+    began, failure = show_time(datetime.now(UTC), UTC), None
     try:
         yield
     except BaseException as error:
         reason = "it was interrupted" if isinstance(error, KeyboardInterrupt) else cell(error)
-        failure = f"The nightly backup of {began:%Y-%m-%d %H:%M} failed: {reason}"
+        failure = f"The nightly backup of {began} failed: {reason}"
         raise
     finally:
         with suppress(JetbridgeError, OSError):

@@ -2,11 +2,11 @@
 
 import { isOperator } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { clock } from "../lib/format.js";
+import { time } from "../lib/format.js";
 import { notice, withCommands } from "./ui.js";
 
 /** What happened, with times in the reader's zone. @param {SentenceView} sentence */
-export const happened = ({ parts }) => parts.map((part) => (typeof part === "string" ? part : clock(part.time)));
+export const happened = ({ parts }) => parts.map((part) => (typeof part === "string" ? part : time(part.time)));
 
 /** It is folded for members. @param {Child[]} lines */
 export const detail = (lines) =>

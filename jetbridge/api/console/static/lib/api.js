@@ -1,5 +1,7 @@
 // Calls the API. The token travels in a header and never in a cookie, so another site cannot make the browser send it.
 
+import { withLocalTimes } from "./format.js";
+
 export const COMPUTE = "/compute/v2.1";
 export const OURS = "/jetbridge/v1";
 export const CONSOLE = `${OURS}/console`;
@@ -10,7 +12,7 @@ const TOKEN = "jetbridge.token";
 export class ApiError extends Error {
   /** @param {number} status @param {string} message @param {Record<string, any>} details the fault's other fields */
   constructor(status, message, details = {}) {
-    super(message);
+    super(withLocalTimes(message));
     this.details = details;
     this.status = status;
     /** @type {SentenceView | undefined} */

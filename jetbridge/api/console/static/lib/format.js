@@ -31,24 +31,40 @@ const parse = (text) => new Date(/(Z|\+\d\d:\d\d)$/.test(text) ? text : `${text}
 /** @param {string} start @param {string | null} end */
 export const elapsed = (start, end) => duration(Math.max(0, (end ? +parse(end) : Date.now()) - +parse(start)) / 1000);
 
+/** Returns what the reader's clock shows, as in a datetime-local field. @param {Date} date */
+export const localValue = (date) => new Date(+date - date.getTimezoneOffset() * 60000).toISOString().slice(0, 16);
+
+/** Names the reader's zone by its offset at that time. @param {Date} date */
+export function zoneName(date) {
+  const offset = -Math.trunc(date.getTimezoneOffset());
+  if (!offset) return "UTC";
+  const hours = `UTC${offset > 0 ? "+" : "-"}${Math.floor(Math.abs(offset) / 60)}`;
+  return offset % 60 ? `${hours}:${twoDigits(Math.abs(offset) % 60)}` : hours;
+}
+
+/** @param {number} value */
+const twoDigits = (value) => String(value).padStart(2, "0");
+
+/** Formats a time as sentences/times.py does. `exact` keeps seconds other than 0. @param {Date} date */
+export function timeText(date, exact = false) {
+  const seconds = exact && date.getSeconds() ? `:${twoDigits(date.getSeconds())}` : "";
+  return `${localValue(date).replace("T", " ")}${seconds} ${zoneName(date)}`;
+}
+
 /** @param {string} text */
 export function time(text) {
   const date = parse(text);
-  return h(
-    "time",
-    { datetime: date.toISOString(), title: date.toISOString() },
-    date.toLocaleString([], { dateStyle: "medium", timeStyle: "short" }),
-  );
+  return h("time", { datetime: date.toISOString(), title: date.toISOString() }, timeText(date));
 }
 
-/** Formats a time within a sentence: 18:00 today, and otherwise 18:00 on 2 Jan. @param {string} text */
-export function clock(text) {
-  const date = parse(text);
-  const hour = date.toLocaleTimeString([], { timeStyle: "short" });
-  const day = date.toLocaleDateString([], { day: "numeric", month: "short" });
-  const isToday = date.toDateString() === new Date().toDateString();
-  return h("time", { datetime: date.toISOString() }, isToday ? hour : `${hour} on ${day}`);
-}
+const TIME_IN_TEXT = / (\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d)?)(?:Z| UTC)(?=[.,:;)]?(?:\s|$))/g;
+
+/** Converts the times in a message of the service, which knows no reader's zone. @param {string} message */
+export const withLocalTimes = (message) =>
+  message.replace(TIME_IN_TEXT, (whole, day, hour) => {
+    const date = parse(`${day}T${hour}`);
+    return Number.isNaN(+date) ? whole : ` ${timeText(date, true)}`;
+  });
 
 /** Formats a duration for a field of the API, rounded down to its largest unit. @param {number} seconds */
 export function shortDuration(seconds) {

@@ -6,7 +6,7 @@ import { live } from "../components/live.js";
 import { actions, badge, card, empty, hint, link, mono } from "../components/ui.js";
 import { ApiError, can, get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { counted, duration, time } from "../lib/format.js";
+import { counted, duration, localValue, time, zoneName } from "../lib/format.js";
 
 const RESERVATIONS = `${OURS}/reservations`;
 const [MINUTE, HOUR] = [60_000, 3_600_000];
@@ -40,11 +40,10 @@ function timeline(reservations, now) {
   const needed = (Math.max(...reservations.map((each) => Date.parse(each.end))) - first) / COLUMNS / HOUR;
   const step = (STEPS.find((hours) => hours >= needed) ?? Math.ceil(needed / 168) * 168) * HOUR;
   const percent = (/** @type {number} */ moment) => `${Math.max(0, (100 * (moment - first)) / (step * COLUMNS))}%`;
-  /** @type {Intl.DateTimeFormatOptions} */
-  const format = step < 24 * HOUR ? { weekday: "short", hour: "numeric" } : { month: "short", day: "numeric" };
-  const ticks = Array.from({ length: COLUMNS }, (_, at) =>
-    h("span", "", new Date(first + at * step).toLocaleString([], format)),
-  );
+  const ticks = Array.from({ length: COLUMNS }, (_, at) => {
+    const [day, hour] = localValue(new Date(first + at * step)).split("T");
+    return h("span", "", step < 24 * HOUR ? `${day.slice(5)} ${hour}` : day.slice(5));
+  });
   const rows = reservations
     .toSorted((a, b) => Date.parse(a.start) - Date.parse(b.start))
     .map((each) => {
@@ -84,15 +83,14 @@ function timeline(reservations, now) {
 const stateOf = ({ at_risk, status }) =>
   at_risk ? ["At risk", "bad"] : status === "active" ? ["Active", "good"] : ["Scheduled", "info"];
 
-/** Return a time as the value of a datetime-local field. @param {Date} moment */
-const localValue = (moment) => new Date(+moment - moment.getTimezoneOffset() * MINUTE).toISOString().slice(0, 16);
+const yourTime = () => `Your local time, which is ${zoneName(new Date())} today`;
 
 /** @param {ListedReservation} reservation */
 function endButton({ id, name, flavor, end }) {
   const input = h("input", { name: "end", type: "datetime-local", required: true });
   function fields() {
     input.value = localValue(new Date(end));
-    return field("End", input, "Your local time. The reservation's servers run until then.");
+    return field("End", input, `${yourTime()}. The reservation's servers run until then.`);
   }
   async function submit() {
     try {
@@ -141,7 +139,7 @@ function createButton({ max_duration_seconds: longest, max_advance_seconds: furt
         "div",
         "columns wide-left",
         field("Start", start, [
-          "Your local time, or empty for now.",
+          `${yourTime()}. Leave it empty to start at once.`,
           furthest && ` At most ${duration(furthest)} ahead.`,
         ]),
         field(

@@ -5,7 +5,7 @@ import { live, refreshAll, watched } from "../components/live.js";
 import { button, card, empty, hint, notice, tabs } from "../components/ui.js";
 import { can, get, OURS, send, url } from "../lib/api.js";
 import { h, svg } from "../lib/dom.js";
-import { decimal, time } from "../lib/format.js";
+import { decimal, time, timeText } from "../lib/format.js";
 import { current } from "../lib/route.js";
 
 /** @typedef {"gpu" | "cpu" | "disk" | "network"} Figure */
@@ -109,8 +109,6 @@ function plot(name, data) {
       svg("polyline", { points: mean.join(" ") }),
     ];
   });
-  const clock = (/** @type {number} */ at) =>
-    new Date(at).toLocaleString([], { weekday: "short", hour: "numeric", minute: "2-digit" });
   return h(
     "div",
     {
@@ -127,7 +125,7 @@ function plot(name, data) {
     h(
       "div",
       "spread",
-      [start, (start + end) / 2, end].map((at) => h("span", "", clock(at))),
+      [start, end].map((at) => h("span", "", timeText(new Date(at)))),
     ),
   );
 }

@@ -8,7 +8,7 @@ import { happened } from "../components/sentences.js";
 import { badge, card, empty, heading, hint, link, markerPager, PAGE, table } from "../components/ui.js";
 import { COMPUTE, CONSOLE, can, get, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { clock, elapsed, time, words } from "../lib/format.js";
+import { elapsed, time, words } from "../lib/format.js";
 import { current } from "../lib/route.js";
 import { importButton, overdueNotice } from "./server-backup.js";
 import { guestBadges } from "./server-gpus.js";
@@ -132,7 +132,7 @@ function loadCell(server, summary) {
   return [
     text.some(Boolean) && link(text.filter(Boolean).join(" · "), ["servers", server.id], { tab: "load" }),
     summary?.idle.since && hint(`Idle for ${elapsed(summary.idle.since, null)}`),
-    summary?.idle.release_at && [badge("Warned", "warn"), hint("Can be stopped from ", clock(summary.idle.release_at))],
+    summary?.idle.release_at && [badge("Warned", "warn"), hint("Can be stopped from ", time(summary.idle.release_at))],
   ];
 }
 
@@ -141,9 +141,9 @@ function turnHints(server, waiting, turn) {
   const entry = waiting.find((each) => each.server_id === server.id);
   return [
     entry && hint(`Number ${entry.position} in the queue`),
-    entry?.expected_start && hint("Starts at about ", clock(entry.expected_start)),
+    entry?.expected_start && hint("Starts at about ", time(entry.expected_start)),
     turn?.sentence && hint(happened(turn.sentence)),
-    turn?.deadline && hint("Stops at ", clock(turn.deadline)),
+    turn?.deadline && hint("Stops at ", time(turn.deadline)),
     isPreemptible(server) && hint("Preemptible"),
   ];
 }
