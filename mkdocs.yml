@@ -102,6 +102,7 @@ nav:
       - reference/commands.md
       - reference/client.md
       - reference/server-arguments.md
+      - reference/times.md
       - reference/configuration.md
       - reference/options.md
       - reference/flavor-keys.md

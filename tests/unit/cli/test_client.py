@@ -11,6 +11,7 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
+from jetbridge.cli.shared.times import local_time
 from jetbridge.client.api import Client
 from jetbridge.client.connection import connect
 from jetbridge.client.session import DEFAULT_URL, installed_service_advice, segment
@@ -210,7 +211,7 @@ def test_status_distinguishes_stopped_services_from_timed_out_ones(capsys: pytes
         assert run(["status", "--url", url]) == 0
     shown = " ".join(capsys.readouterr().out.split())
     assert "nova-conductor on cNone: down, stopped" in shown
-    assert f"nova-conductor on c{at}: down, last seen {at}" in shown
+    assert f"nova-conductor on c{at}: down, last seen {local_time(at)}" in shown
 
 
 def test_pools_show_configured_tags_but_not_the_default_one(capsys: pytest.CaptureFixture[str]) -> None:
