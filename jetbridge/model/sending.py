@@ -86,6 +86,7 @@ class Delivery:
     is_warning: bool
     created_at: datetime
     retry_at: datetime | None = None
+    unconfirmed: int = 0
 
 
 @dataclass(frozen=True)

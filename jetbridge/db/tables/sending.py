@@ -56,5 +56,6 @@ deliveries = Table(
     Column("retry_at", moment()),
     Column("error", long_text()),
     Column("ended_at", moment()),
+    Column("unconfirmed", Integer, nullable=False, server_default="0"),  # attempts that may have arrived
     Index(None, "state", "channel"),
 )
