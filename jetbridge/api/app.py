@@ -29,6 +29,7 @@ from jetbridge.api.jetbridge import (
     capacity,
     cds,
     channels,
+    choices,
     client,
     deadlines,
     diagnosis,
@@ -120,6 +121,7 @@ _OWN_MODULES = (
     network_refusals,
     tunnels,
     channels,
+    choices,
     email,
     metrics,
 )

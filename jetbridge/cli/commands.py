@@ -82,6 +82,7 @@ PANELS = (
             "user": "admin.users:user",
             "image": "admin.images:image",
             "flavor": "admin.flavors:flavor",
+            "allow": "admin.allow:allow",
             "network": "admin.network:network",
             "backups": "machine.backups.command:backups",
         },

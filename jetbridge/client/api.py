@@ -10,6 +10,7 @@ from jetbridge.client.resources.archives import Archives
 from jetbridge.client.resources.backups import Backups
 from jetbridge.client.resources.capacity import Capacity
 from jetbridge.client.resources.channels import Channels
+from jetbridge.client.resources.choices import Choices
 from jetbridge.client.resources.console import Console
 from jetbridge.client.resources.devices import Devices
 from jetbridge.client.resources.disks import Disks
@@ -65,6 +66,10 @@ class Client(Session):
     @cached_property
     def channels(self) -> Channels:
         return Channels(self)
+
+    @cached_property
+    def choices(self) -> Choices:
+        return Choices(self)
 
     @cached_property
     def console(self) -> Console:

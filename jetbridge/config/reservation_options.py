@@ -11,10 +11,11 @@ MAX_DAYS = 3650
 
 @dataclass(frozen=True)
 class ReservationOptions:
-    reservations_enabled: bool = flag(
+    reservations_enabled: bool | None = flag(
         "[reservations]enabled",
-        False,
-        "Allow reservations. Any request may then be refused for resources that are reserved.",
+        None,
+        "Allow reservations. Any request may then be refused for resources that are reserved."
+        " If it is unset, `jetbridge allow reserve` decides.",
     )
     reservations_max_duration_hours: int = integer(
         "[reservations]max_duration_hours", 168, "The longest reservation of a member, in hours.", maximum=MAX_DAYS * 24

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
-from jetbridge.db import locks, request_specs
+from jetbridge.db import choices, locks, request_specs
 from jetbridge.db.batches import LookupQuery, one_of
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.operations import IS_BUILD, whose_workflow
@@ -102,7 +102,9 @@ _IS_ACTIVE = sa.and_(_UNFINISHED, one_of(_b.step, BEFORE_CLAIM), _t.compute_node
 _ALL = _ENTRIES.where(_IS_ACTIVE)
 _ONE = _ENTRIES.where(_UNFINISHED, _t.instance_uuid == sa.bindparam("server"))
 _ANY_QUEUED = sa.select(_t.operation_id).where(_IS_ACTIVE, _t.since.is_not(None)).limit(1)
-_HAS_PROMISES = sa.select(_ANY_QUEUED.exists() | sa.exists().where(reservations.c.end_at > sa.bindparam("now")))
+_ANY_PROMISE = _ANY_QUEUED.exists() | sa.exists().where(reservations.c.end_at > sa.bindparam("now"))
+_HAS_PROMISES = sa.select(_ANY_PROMISE)
+_MAY_HAVE_PROMISES = sa.select(_ANY_PROMISE | choices.exists(choices.Choice.RESERVE))
 _CHECKSUM = sa.select(
     sa.func.count(),
     sa.func.sum(_t.operation_id),
@@ -136,6 +138,13 @@ def is_in_use(conn: Connection) -> bool:
 def has_promises(conn: Connection, now: datetime) -> bool:
     """Return whether the queue is in use or a reservation has yet to end. One query, because every boot runs it."""
     return bool(conn.execute(_HAS_PROMISES, {"now": now}).scalar())
+
+
+def may_have_promises(conn: Connection, now: datetime, reservations_enabled: bool | None) -> bool:
+    """Return whether a promise exists, or a reservation could be granted at any moment. At most one query."""
+    if reservations_enabled is None:
+        return bool(conn.execute(_MAY_HAVE_PROMISES, {"now": now}).scalar())
+    return reservations_enabled or has_promises(conn, now)
 
 
 def checksum(conn: Connection) -> tuple[Any, ...]:

@@ -74,9 +74,10 @@ class Timer:
         deadline = self.deadline(flavor)
         return deadline is not None and deadline <= now
 
-    def extendable_seconds(self, flavor: Flavor) -> int:
-        """Return the time that the owner can still add."""
-        return 0 if self.own_limit else max(_max_extension(flavor) - self._extension(flavor), 0)
+    def extendable_seconds(self, flavor: Flavor, site_allows: int = 0) -> int:
+        """Return the time that the owner can still add. A flavor's maximum wins over the seconds of ``site_allows``."""
+        total = _max_extension(flavor) if MAX_KEY in flavor.extra_specs else site_allows
+        return 0 if self.own_limit else max(total - self._extension(flavor), 0)
 
     def extended(self, flavor: Flavor, seconds: int) -> Timer:
         return replace(self, extended_seconds=self._extension(flavor) + seconds, extended_for=flavor.flavorid)

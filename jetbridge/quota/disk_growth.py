@@ -14,6 +14,7 @@ from jetbridge.quota.checks import Quotas
 from jetbridge.quota.resources import DISK_GROWTH, UNLIMITED, Allowance, require
 
 WITHOUT_QUOTA = "jetbridge:servers:grow_disk:without_quota"
+SUGGESTED_GB = 500
 
 
 def used_gb(conn: Connection, project_id: str) -> int:
@@ -28,9 +29,10 @@ def admit(conn: Connection, context: RequestContext, project_id: str, added_gb: 
         quotas.lock(conn, project_id)
     limit = Quotas().limits_for(conn, project_id).get(DISK_GROWTH)
     if limit is None and not allowed(context, WITHOUT_QUOTA):
+        enough = max(used_gb(conn, project_id) + added_gb, SUGGESTED_GB)
         raise Forbidden(
             f"The project has no quota {DISK_GROWTH}, so only an administrator can make a root disk larger than its"
-            " flavor's. Ask one to set that quota."
+            f" flavor's. Ask one to run `jetbridge allow grow-disk {enough}`."
         )
     if limit not in (None, UNLIMITED):
         require([Allowance(DISK_GROWTH, limit, used_gb(conn, project_id))], {DISK_GROWTH: added_gb})

@@ -251,7 +251,7 @@ class SchedulerManager:
         if outcome.selections is None:
             logger.info("[%s] [instance: %s] %s", request_id, list(outcome.verdicts)[-1], message)
             raise self._refusal(request, message)
-        if has_promises and self._settings.reservations_enabled:
+        if has_promises and self._admissions.allows_reservations():
             self.queue.wake()  # it records whether the server will carry on into a later reservation
         for spec, selection in zip(request.specs, outcome.selections, strict=True):
             logger.info("[%s] [instance: %s] Selected host %s", request_id, spec.instance_uuid, selection.host)

@@ -148,6 +148,7 @@ _REFUSALS = {
         "[The time limit can be extended by at most {longest}|The time limit cannot be extended any further]",
         "ask_admin",
     ),
+    "refused.extension_off": Words("Members may not extend a time limit here", "ask_admin"),
     "refused.extension_promised": Words("It cannot last beyond {at:time}, because others have been promised its place"),
     "refused.extension_reserved": Words("It cannot last beyond {at:time}, when its reservation ends"),
     "refused.no_deadline": Words("The server has no time limit that is running"),
@@ -235,6 +236,7 @@ REMEDIES = {
         "jetbridge deadline {server:argument} --extend [{extension}|1h]",
     ),
     "keep": Remedy("Use it, or ask to keep it.", "jetbridge load {server:argument} --postpone 8h"),
+    "allow_extension": Remedy("Ask an administrator to run `jetbridge allow extend {extension}`."),
     "ask_extension": Remedy("Save your work, or ask an administrator for more time."),
     "extend_reservation": Remedy(
         "Save your work, or extend the reservation.", "jetbridge reservation change --extend 1h {reservation_id}"

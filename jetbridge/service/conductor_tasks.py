@@ -10,6 +10,7 @@ from jetbridge.compute.reporting.providers import retire_hosts
 from jetbridge.conductor.manager import Conductor
 from jetbridge.conductor.operations.volumes import Later
 from jetbridge.config.settings import Settings
+from jetbridge.db import choices, reservations
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
 from jetbridge.identity.limits import UnifiedLimits
@@ -56,6 +57,7 @@ class ConductorTasks:
         hops: HopTracer,
     ) -> None:
         self._database = database
+        self._reservations_enabled = settings.reservations_enabled
         self._placement = placement
         self._heartbeat = heartbeat
         self._dead_owners = dead_owners
@@ -91,7 +93,11 @@ class ConductorTasks:
             logger.warning("Could not delete the providers of removed hosts from Placement; will retry: %s", error)
 
     def enforce_deadlines(self) -> None:
-        self._conductor.enforce_deadlines()
+        """End turns promptly if a reservation may follow after only the grace and cleaning time."""
+        with self._database.read() as conn:
+            is_urgent = choices.allows_reservations(conn, self._reservations_enabled) or reservations.checksum(conn)
+        if is_urgent:
+            self._conductor.enforce_deadlines()
 
     def delete_empty_snapshots(self) -> None:
         self._conductor.delete_empty_snapshots()

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 
-from jetbridge.db import notices, reservation_members, servers, time_limits
+from jetbridge.db import choices, notices, reservation_members, servers, time_limits
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.db.reservation_members import Membership
@@ -35,7 +35,9 @@ def warn_of_time_limit(conn: Connection, server: Server, now: datetime) -> None:
     timer = time_limits.of_server(conn, server)
     if timer is None or not _is_limit_near(server, timer, now):
         return
-    if notice := _of_time_limit(server, timer, _reservation_end(conn, server, now), now):
+    if notice := _of_time_limit(
+        server, timer, _reservation_end(conn, server, now), now, choices.extension_seconds(conn)
+    ):
         notices.add(conn, notice)
 
 
@@ -49,17 +51,15 @@ def record_due(
     """Record the warnings that are due. Without any, this reads nothing."""
     min_lead = 2 * timedelta(seconds=pass_seconds)
     ends = {uuid: each.until for uuid, each in members.items()}
-    found = [
-        _of_time_limit(server, timer, ends.get(server.uuid), now)
-        for server, timer in timers
-        if _is_limit_near(server, timer, now, min_lead)
-    ]
+    near = [(server, timer) for server, timer in timers if _is_limit_near(server, timer, now, min_lead)]
     ending = {uuid: each for uuid, each in members.items() if _ends_soon(each, now, min_lead)}
-    if not (ending or any(found)):
+    if not (ending or near):
         return
     deadlines = {server.uuid: timer.deadline(server.flavor) for server, timer in timers}
     ending = {uuid: each for uuid, each in ending.items() if each.until <= (deadlines.get(uuid) or datetime.max)}
     with database.read() as conn:
+        site_allows = choices.extension_seconds(conn)
+        found = [_of_time_limit(server, timer, ends.get(server.uuid), now, site_allows) for server, timer in near]
         for uuid, server in servers.get_many(conn, ending).items():
             found.append(_of_reservation(server, ending[uuid], now))
         due = [each for each in found if each and each.due_at and each.due_at > now]
@@ -96,14 +96,16 @@ def _is_limit_near(server: Server, timer: Timer, now: datetime, min_lead: timede
     return stop is not None and is_warning_due(timer.started_at, stop, now, min_lead)
 
 
-def _of_time_limit(server: Server, timer: Timer, reserved_until: datetime | None, now: datetime) -> Notice | None:
+def _of_time_limit(
+    server: Server, timer: Timer, reserved_until: datetime | None, now: datetime, site_allows: int
+) -> Notice | None:
     """Return None if the reservation ends first. No extension can pass that end, so the suggested one stays within it."""
     stop = timer.deadline(server.flavor)
     if stop is None or (reserved_until and reserved_until < stop):
         return None
     minutes_left = (reserved_until - stop) // timedelta(minutes=1) if reserved_until else 0
     longest = min(60 * minutes_left or SUGGESTED_EXTENSION_SECONDS, SUGGESTED_EXTENSION_SECONDS)
-    if seconds := min(timer.extendable_seconds(server.flavor), longest):
+    if seconds := min(timer.extendable_seconds(server.flavor, site_allows), longest):
         return warning(server, Sentence.of(TIME_LIMIT, remedy="extend", extension=format_duration(seconds)), stop, now)
     return warning(server, Sentence.of(TIME_LIMIT, remedy="ask_extension"), stop, now)
 

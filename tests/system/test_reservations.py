@@ -92,7 +92,7 @@ def test_flavors_of_different_models_compete_for_one_card(tmp_path):
 def test_reservations_are_off_by_default(tmp_path):
     with running(tmp_path, fleet(host("h1", [gpu(1)])), with_users(tmp_path)) as cloud:
         teams = ReservationClient(cloud)
-        assert "[reservations]enabled" in teams.refused(403, teams.flavor(gpus(1)), "admin")["message"]
+        assert "`jetbridge allow reserve`" in teams.refused(403, teams.flavor(gpus(1)), "admin")["message"]
         assert teams.ok("GET", PATH)["enabled"] is False
 
 

@@ -14,10 +14,10 @@ from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
-from jetbridge.db import actions, queue, reservation_members, reservations, servers, time_limits
+from jetbridge.db import actions, choices, queue, reservation_members, reservations, servers, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, Forbidden, Invalid
+from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError
 from jetbridge.model.eviction import Eviction
 from jetbridge.model.server import Footprint, Server, TaskState, VmState
 from jetbridge.model.time_limit import (
@@ -57,12 +57,13 @@ def index(call: ComputeCall, reserved: bool = False) -> DeadlineList:
     with call.services.database.read() as conn:
         ends = reservation_members.end_times(conn, utcnow())
         running = time_limits.running(conn, call.context.project_scope)
-        views = [_view(server, timer, ends.get(server.uuid)) for server, timer in running]
+        site_allows = choices.extension_seconds(conn) if running else 0
+        views = [_view(server, timer, ends.get(server.uuid), site_allows) for server, timer in running]
         views = sorted((view for view in views if view["deadline"]), key=lambda view: str(view["deadline"]))
         if reserved:
             for server in servers.get_many(conn, ends.keys() - {view["id"] for view in views}).values():
                 if call.context.sees(server.project_id) and server.host and not server.is_released:
-                    views.append(_view(server, None, ends[server.uuid]))
+                    views.append(_view(server, None, ends[server.uuid], site_allows))
     return {"deadlines": views}
 
 
@@ -72,7 +73,7 @@ def show(key: str, call: ComputeCall) -> DeadlineView:
     server = find_server(call.services, call.context, key)
     call.require_owner(server.project_id, server.user_id)
     with call.services.database.read() as conn:
-        return _view(server, time_limits.of_server(conn, server), reservation_end(conn, server))
+        return _read_view(conn, server, time_limits.of_server(conn, server))
 
 
 @router.post("/servers/{key}/deadline", dependencies=[needs(EXTEND)], **returns(DeadlineView))
@@ -111,7 +112,7 @@ def set_limit(key: str, body: OwnLimit, call: ComputeCall) -> DeadlineView:
         actions.finish(conn, uuid, context.request_id)
         text = f"set a time limit of {format_duration(seconds)}" if seconds else "removed the server's own time limit"
         actions.set_message(conn, uuid, context.request_id, f"An administrator {text}.")
-        return _view(replace(server, time_limit_seconds=seconds), timer, reservation_end(conn, server))
+        return _read_view(conn, replace(server, time_limit_seconds=seconds), timer)
 
     return call.services.database.write(write)
 
@@ -153,7 +154,9 @@ def _extend(call: Call, uuid: str, seconds: int) -> DeadlineView:
     def extend(conn: Connection) -> tuple[Server, Timer, bool]:
         server, timer = _extended(call, conn, uuid, seconds)
         needs_scheduler = (
-            services.settings.reservations_enabled or queue.is_in_use(conn) or bool(reservations.checksum(conn))
+            choices.allows_reservations(conn, services.settings.reservations_enabled)
+            or queue.is_in_use(conn)
+            or bool(reservations.checksum(conn))
         )
         if not needs_scheduler:
             time_limits.save(conn, uuid, timer)
@@ -166,7 +169,7 @@ def _extend(call: Call, uuid: str, seconds: int) -> DeadlineView:
         services.bus.call(context, "scheduler", "extend_time_limit", payload, source="api")
         services.database.write(record)
     with services.database.read() as conn:
-        return _view(server, timer, reservation_end(conn, server))
+        return _read_view(conn, server, timer)
 
 
 def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Server, Timer]:
@@ -180,23 +183,38 @@ def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Se
             f"{refused}: its time limit is not running. A new one starts when it is built, unshelved, or released"
             " and started again."
         ).with_sentence("refused.no_deadline")
-    allowed = timer.extendable_seconds(server.flavor)
+    allowed = timer.extendable_seconds(server.flavor, choices.extension_seconds(conn))
     if seconds > allowed and not call.allowed(f"{EXTEND}:beyond_max"):
-        if server.time_limit_seconds:
-            error = Forbidden(f"{refused}: an administrator has set its time limit. Ask an admin.")
-            raise error.with_sentence("refused.extension")
-        rest = f"only {format_duration(allowed)} more" if allowed else "no extension"
-        error = Forbidden(
-            f"{refused} by {format_duration(seconds)}: its flavor allows {rest} ({MAX_KEY}). Ask an admin."
-        )
-        raise error.with_sentence("refused.extension", longest=format_duration(allowed) if allowed else None)
+        raise _too_long(server, timer, seconds, allowed)
     timer = timer.extended(server.flavor, seconds)
     if timer.extended_seconds > MAX_SECONDS:
         raise Invalid(f"{refused}: extensions can total at most {format_duration(MAX_SECONDS)}.")
     return server, timer
 
 
-def _view(server: Server, timer: Timer | None, reserved_until: datetime | None) -> DeadlineView:
+def _too_long(server: Server, timer: Timer, seconds: int, allowed: int) -> JetbridgeError:
+    """Return the refusal of an extension. It names `jetbridge allow` only if that command would help."""
+    refused = f"Cannot extend server {server.display_name}"
+    if server.time_limit_seconds:
+        error = Forbidden(f"{refused}: an administrator has set its time limit. Ask an admin.")
+        return error.with_sentence("refused.extension")
+    refused += f" by {format_duration(seconds)}"
+    longest = format_duration(allowed) if allowed else None
+    rest = f"only {longest} more" if longest else "no extension"
+    if MAX_KEY in server.flavor.extra_specs:
+        error = Forbidden(f"{refused}: its flavor allows {rest} ({MAX_KEY}). Ask an admin.")
+        return error.with_sentence("refused.extension", longest=longest)
+    total = format_duration(min(timer.extended(server.flavor, seconds).extended_seconds, MAX_SECONDS))
+    error = Forbidden(f"{refused}: this site allows {rest}. Ask an admin to run `jetbridge allow extend {total}`.")
+    code = "refused.extension" if allowed or timer.extended_seconds else "refused.extension_off"
+    return error.with_sentence(code, longest=longest, remedy="allow_extension", extension=total)
+
+
+def _read_view(conn: Connection, server: Server, timer: Timer | None) -> DeadlineView:
+    return _view(server, timer, reservation_end(conn, server), choices.extension_seconds(conn) if timer else 0)
+
+
+def _view(server: Server, timer: Timer | None, reserved_until: datetime | None, site_allows: int) -> DeadlineView:
     stop = max(reserved_until, utcnow()) if reserved_until and server.host else None
     view: DeadlineView = {
         "id": server.uuid,
@@ -210,6 +228,6 @@ def _view(server: Server, timer: Timer | None, reserved_until: datetime | None) 
     }
     if timer is not None and (deadline := timer.deadline(server.flavor)) is not None:
         view["deadline"] = timestamp(deadline)
-        view["latest"] = timestamp(deadline + timedelta(seconds=timer.extendable_seconds(server.flavor)))
+        view["latest"] = timestamp(deadline + timedelta(seconds=timer.extendable_seconds(server.flavor, site_allows)))
         view["seconds_left"] = max(int((deadline - utcnow()).total_seconds()), 0)
     return view

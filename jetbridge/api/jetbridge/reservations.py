@@ -22,7 +22,7 @@ from jetbridge.api.jetbridge.diagnosis import find_flavor
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns, returns_nothing
-from jetbridge.db import queue, quota_usage, request_specs, reservation_members, reservations, servers
+from jetbridge.db import choices, queue, quota_usage, request_specs, reservation_members, reservations, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError, NotFound, ReservationRefused
@@ -92,11 +92,12 @@ def index(call: ComputeCall, names: NamesOf, ended: bool = False) -> Reservation
             recent = reservations.recent(conn, project, len(found) + limits.ENDED_RESERVATIONS.maximum)
             found |= {each.id: each for each in recent}
         views = _views(call, conn, sorted(found.values(), key=lambda each: each.start))
+        enabled = choices.allows_reservations(conn, call.services.settings.reservations_enabled)
     return {
         "reservations": [
             {**view, "project_name": names.projects.get(view["project_id"], view["project_id"])} for view in views
         ],
-        "enabled": call.services.settings.reservations_enabled,
+        "enabled": enabled,
         "max_duration_seconds": duration,
         "max_advance_seconds": advance,
     }
@@ -172,8 +173,13 @@ def _review(call: Call) -> None:
 
 
 def _require_enabled(call: Call) -> None:
-    if not call.services.settings.reservations_enabled:
-        raise Forbidden("Reservations are turned off. Ask an admin to set [reservations]enabled=true.")
+    configured = call.services.settings.reservations_enabled
+    with call.services.database.read() as conn:
+        if choices.allows_reservations(conn, configured):
+            return
+    if configured is None:
+        raise Forbidden("Reservations are turned off. Ask an admin to run `jetbridge allow reserve`.")
+    raise Forbidden("Reservations are turned off by [reservations]enabled=false. Ask an admin to change that option.")
 
 
 def _create(call: Call, new: NewReservation) -> CreatedReservation | Response:

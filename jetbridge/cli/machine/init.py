@@ -295,7 +295,7 @@ def _print_next_steps(setup: _Setup, port: int) -> None:
         gpu_flavor = next((each.name for each in setup.flavors if requested_aliases([each])), "GPU_FLAVOR")
         rules = f"jetbridge flavor rules {gpu_flavor} --time-limit 8h --idle-limit 2h"
         typer.echo(f"For a team, `{rules}` bounds each turn.")
-        typer.echo("With [reservations]enabled = true, members can also book GPUs ahead.")
+        typer.echo("`jetbridge allow` lets members extend turns, grow disks and book GPUs ahead.")
     if needs_reboot:
         bind_command.print_way_back()
 

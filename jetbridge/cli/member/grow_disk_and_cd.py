@@ -33,7 +33,7 @@ def grow_disk(
     """Enlarge a server's root disk, also while it runs.
 
     Nothing is copied, and a disk never shrinks again. What exceeds the flavor's
-    disk counts in the quota root_disk_growth. Until that is set, only admins can do this.
+    disk counts in the quota root_disk_growth, which an admin sets with `jetbridge allow grow-disk 500`.
 
     [bold]Examples[/bold]
 

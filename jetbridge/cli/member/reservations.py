@@ -104,7 +104,7 @@ def list_reservations(
         )
         for one in found["reservations"]
     ]
-    empty = "no reservations" if found["enabled"] else "no reservations; an admin can set [reservations]enabled=true"
+    empty = "no reservations" if found["enabled"] else "no reservations; an admin can run `jetbridge allow reserve`"
     print_table(("NAME", "PROJECT", "FLAVOR", "COUNT", "START", "END", "STATUS", "ID"), rows, empty=empty)
     _warn_at_risk(found["reservations"])
 

@@ -14,7 +14,7 @@ from functools import partial
 from math import inf
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import operations, queue, queue_inputs, request_specs, reservation_members
+from jetbridge.db import choices, operations, queue, queue_inputs, request_specs, reservation_members
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -58,12 +58,16 @@ class Admissions:
 
     def has_promises(self, conn: Connection) -> bool:
         """Return whether promises can exist. If not, scheduling reads nothing else of the queue and takes no lock."""
-        return self.settings.reservations_enabled or queue.has_promises(conn, utcnow())
+        return queue.may_have_promises(conn, utcnow(), self.settings.reservations_enabled)
+
+    def allows_reservations(self) -> bool:
+        with self.database.read() as conn:
+            return choices.allows_reservations(conn, self.settings.reservations_enabled)
 
     def guard(self, specs: Sequence[RequestSpec], excluded: Collection[str] = ()) -> Guard | None:
         """Return the promises and the preemptible servers that a query must see, or None if there are none."""
         with self.database.read() as conn:
-            if not (self.settings.reservations_enabled or _may_preempt(conn)):
+            if not (self.has_promises(conn) or queue_inputs.any_preemptible_flavor(conn)):
                 return None
         return Guard(self.reader.read(specs, excluded), specs)
 

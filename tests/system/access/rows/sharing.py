@@ -65,5 +65,7 @@ ROWS = [
     Row(f"POST {J}/servers/<server>/load", WRITE, {"postpone": "1h"}, ok=409),
     Row(f"PUT {J}/servers/<server>/deadline", ADMIN, {"limit": None}),
     Row(f"PATCH {J}/flavors/<flavor>/rules", ADMIN, {"wait": "1h", "existing": True, "dry_run": True}),
+    *gets(ANY_USER, "", f"{J}/choices"),
+    Row(f"PATCH {J}/choices", ADMIN, {"names": False}),
     Row(f"PUT {J}/default-quotas", ADMIN, {"limits": {"cores": -1}}),
 ]

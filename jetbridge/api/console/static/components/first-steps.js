@@ -74,8 +74,8 @@ function checklist({ admin, devices, flavors, images, keys, server, users, rules
         "Set rules for turns",
         [
           "Optional: a flavor's time limit and idle limit free its GPUs for the queue. With ",
-          mono("[reservations]enabled"),
-          ", members can also book GPUs ahead.",
+          mono("jetbridge allow"),
+          ", members can also extend turns, grow disks and book GPUs ahead.",
         ],
         linkButton("Set rules", ["flavors"]),
       ),

@@ -25,7 +25,7 @@ export function reservationsCard(signal) {
       ? empty("Nothing is reserved", "Reserve GPUs to be sure of them at a set time.")
       : empty("Reservations are turned off", [
           "An administrator allows them with ",
-          mono("[reservations]enabled"),
+          mono("jetbridge allow reserve"),
           ".",
         ]);
     const create = enabled && can("jetbridge:reservations:create") && createButton(calendar);
