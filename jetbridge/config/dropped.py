@@ -2,63 +2,44 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from jetbridge.config import options, process_options
 from jetbridge.config.ini import OUR_FILES, Entry, is_ours
 from jetbridge.config.named_sections import family_of
-from jetbridge.findings import INFO, WARNING, Finding
-
-_PLACEMENT_OPTIONS = {
-    "DEFAULT": """vcpu_pin_set reserved_huge_pages reserved_host_cpus initial_cpu_allocation_ratio
-        initial_ram_allocation_ratio initial_disk_allocation_ratio default_availability_zone default_schedule_zone
-        allow_resize_to_same_host enable_new_services instances_path compute_monitors""",
-    "compute": "provider_config_location image_type_exclude_list consecutive_build_service_disable_threshold",
-    "libvirt": "file_backed_memory pmem_namespaces num_memory_encrypted_guests num_intel_tdx_guests",
-    "scheduler": """image_metadata_prefilter query_placement_for_image_type_support
-        query_placement_for_routed_network_aggregates query_placement_for_availability_zone""",
-    "filter_scheduler": """weight_classes hypervisor_version_weight_multiplier
-        num_instances_weight_multiplier io_ops_weight_multiplier image_props_weight_multiplier
-        image_props_weight_setting soft_affinity_weight_multiplier soft_anti_affinity_weight_multiplier
-        build_failure_weight_multiplier cross_cell_move_weight_multiplier image_properties_default_architecture
-        isolated_images isolated_hosts restrict_isolated_hosts_to_isolated_images
-        aggregate_image_properties_isolation_namespace aggregate_image_properties_isolation_separator""",
-    "metrics": "weight_multiplier weight_setting required weight_of_unavailable",
-    "quota": "instances cores ram server_groups server_group_members driver",
-    "workarounds": "disable_fallback_pcpu_query reserve_disk_resource_for_image_cache",
-}
-"""Nova's options that affect placement or capacity, by section. Consulted only for options that Jetbridge lacks."""
-
-_REPLACEMENTS = {
-    "vcpu_pin_set": "[compute]cpu_dedicated_set and cpu_shared_set",
-    "reserved_host_cpus": "[compute]cpu_shared_set",
-    "instances_path": "--state-dir",
-    **{name: f"`jetbridge quota set --default {name}=N`" for name in ("instances", "cores", "ram")},
-    **{f"initial_{kind}_allocation_ratio": f"[DEFAULT]{kind}_allocation_ratio" for kind in ("cpu", "ram", "disk")},
-}
+from jetbridge.config.nova_options import PLACEMENT, REPLACEMENTS, Loss, losses
+from jetbridge.findings import INFO, WARNING, Finding, Severity
 
 DEVICE_SECTIONS = ("pci", "devices", "filter_scheduler")
 """All of Nova's options in these sections are known here, so a similar name in a nova.conf is a typing error."""
 
 
 def affects_placement(section: str, name: str) -> bool:
-    return name in _PLACEMENT_OPTIONS.get(section, "").split()
+    loss = losses().get((section, name))
+    return loss is not None and (loss.consequence == PLACEMENT or section == "quota")
 
 
-def dropped_findings(unread: Sequence[Entry], unknown: Sequence[Entry]) -> Iterator[Finding]:
-    """Describe one file's entries in sections that are not read, and its unknown options. Values are never shown."""
+def dropped_findings(
+    unread: Sequence[Entry], unknown: Sequence[Entry], set_by_us: Collection[str] = ()
+) -> Iterator[Finding]:
+    """Describe one file's entries in sections that are not read, and its unknown options. Values are never shown.
+
+    ``set_by_us`` has the labels of the options in Jetbridge's own files.
+    """
     if unread:
         yield _unread_sections(unread)
     without_effect, reported_sections = [], set()
     for entry in (*unread, *unknown):
         ours = is_ours(entry.path)
+        loss = losses().get((entry.section, entry.name))
         if _is_known(entry):
-            continue
-        if affects_placement(entry.section, entry.name):
-            instead = _REPLACEMENTS.get(entry.name)
-            cause = f"{entry.label} is not supported by Jetbridge, so placement or capacity can differ from Nova's"
-            fix = f"give Jetbridge {instead} instead" if instead else "check that you can run Jetbridge without it"
-            yield Finding("config.unsupported", WARNING if ours else INFO, entry.location, cause, fix)
+            if loss and loss.follows_from(entry.value) and entry.label not in set_by_us:
+                cause = f"{entry.label} is not read by Jetbridge from this file, so {loss.consequence}"
+                yield Finding("config.not-read", WARNING, entry.location, cause, "set it in jetbridge.conf too")
+        elif loss and (ours or loss.follows_from(entry.value)):
+            yield _unsupported(entry, loss, WARNING)
+        elif loss and affects_placement(entry.section, entry.name):
+            yield _unsupported(entry, loss, INFO)
         elif (entry.section, entry.name) in options.NO_EFFECT_YET:
             without_effect.append(entry)
         elif ours and entry.section not in options.groups() and not family_of(entry.section):
@@ -73,6 +54,13 @@ def dropped_findings(unread: Sequence[Entry], unknown: Sequence[Entry]) -> Itera
     if without_effect:
         cause = f"{_join_unique(entry.label for entry in without_effect)}: options that Jetbridge does not have"
         yield Finding("config.not-read", INFO, str(without_effect[0].path), cause, "they have no effect on Jetbridge")
+
+
+def _unsupported(entry: Entry, loss: Loss, severity: Severity) -> Finding:
+    instead = REPLACEMENTS.get(entry.name)
+    cause = f"{entry.label} is not supported by Jetbridge, so {loss.consequence}"
+    fix = f"give Jetbridge {instead} instead" if instead else "check that you can run Jetbridge without it"
+    return Finding("config.unsupported", severity, entry.location, cause, fix)
 
 
 def _is_known(entry: Entry) -> bool:

@@ -80,8 +80,9 @@ def read_settings(paths: Sequence[Path]) -> LoadedSettings:
     files = [result for result in parsed if not isinstance(result, Finding)]
     references = References(entry for file in files for entry in file if not is_ours(entry.path))
     assigned: dict[str, tuple[Setting, list[Entry]]] = {}  # each option and its entries, by lower-case label
+    set_by_us = {entry.label for file in files for entry in file if is_ours(entry.path)}
     for file in files:
-        for setting, entry in _recognise(file, findings):
+        for setting, entry in _recognise(file, set_by_us, findings):
             findings += _swallowed(setting, entry)
             assigned.setdefault(setting.label.lower(), (setting, []))[1].append(_expand(entry, references, findings))
     settings = Settings(config_files=tuple(paths))
@@ -132,7 +133,7 @@ def _check_shares(settings: Settings, entries: Sequence[Entry], findings: list[F
     return replace(settings, shares=shares)
 
 
-def _recognise(file: Sequence[Entry], findings: list[Finding]) -> list[tuple[Setting, Entry]]:
+def _recognise(file: Sequence[Entry], set_by_us: set[str], findings: list[Finding]) -> list[tuple[Setting, Entry]]:
     """Pair one file's entries with their options, in ascending precedence, and report the other entries."""
     known, unread, unknown = [], [], []
     renamed: dict[str, Finding] = {}
@@ -150,7 +151,7 @@ def _recognise(file: Sequence[Entry], findings: list[Finding]) -> list[tuple[Set
                 old, new = (f"[{entry.section}]", f"[{setting.group}]") if family else (entry.label, setting.label)
                 finding = Finding("config.deprecated", WARNING, entry.location, f"{old} is an old name", f"write {new}")
                 renamed.setdefault(old, finding)
-    findings += [*renamed.values(), *dropped_findings(unread, unknown)]
+    findings += [*renamed.values(), *dropped_findings(unread, unknown, set_by_us)]
     return sorted(known, key=lambda pair: -_rename_count(*pair))
 
 

@@ -138,6 +138,7 @@
     enabled_filters: [ComputeFilter, PciPassthroughFilter]
   warnings:
     - 'nova\.conf: its sections \[DEFAULT\], \[api_database\], \[database\], \[placement\] are not read.*\[DEFAULT\]cpu_allocation_ratio'
+    - '\[DEFAULT\]cpu_allocation_ratio is not read by Jetbridge from this file'
     - 'nova\.conf: \[libvirt\]cpu_mode, \[filter_scheduler\]available_filters: options that Jetbridge does not have'
 
 - name: a share in a file of another name is reported as not read, and not as misspelt
@@ -240,12 +241,12 @@
       allias = {"name": "a"}
       alais = {"name": "b"}
       [libvirt]
-      images_type = rbd
+      volume_clear = shred
   settings: {}
   warnings:
     - '\[pci\]allias is not known and has no effect; did you mean \[pci\]alias\?'
     - '\[pci\]alais is not known and has no effect; did you mean \[pci\]alias\?'
-    - '\[libvirt\]images_type: options that Jetbridge does not have'
+    - '\[libvirt\]volume_clear: options that Jetbridge does not have'
 
 - name: an option that Jetbridge lacks is reported
   files:

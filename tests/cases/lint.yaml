@@ -15,6 +15,7 @@
     device_spec = {"devname": "eth1", "physical_network": null, "remote_managed": "true"}
     device_spec = {"vendor_id": "10de", "managed": false, "live_migratable": "no"}
 - name: a controller and a compute host in Placement mode
+  findings: [2 config.unsupported]
   files:
     controller.conf: |
       [DEFAULT]
@@ -186,6 +187,7 @@
       available_filters = site.filters.SiteFilter
       enabled_filters = ComputeFilter,SiteFilter,
       weight_classes = nova.scheduler.weights.all_weighers,site.weights.SiteWeigher
+  findings: [5 config.unsupported]
 - name: available_filters replaces Nova's own filters
   files:
     nova.conf: |
@@ -204,7 +206,7 @@
       [scheduler]
       workers = 2
         password = secret
-  findings: [2 nova.no-start, 3 nova.no-start, 4 nova.value, 6 nova.value]
+  findings: [2 nova.no-start, 3 nova.no-start, 4 nova.value, 6 nova.value, 3 config.unsupported, 4 config.unsupported]
   fix: write nova.scheduler.weights.ram.RAMWeigher
 - name: CPU options that stop nova-compute
   files:
@@ -222,7 +224,8 @@
       cpu_shared_set = 0-3
       [libvirt]
       cpu_models = EPYC
-  findings: [2 nova.no-start, 6 nova.no-start, 2 nova.no-start, 6 nova.no-start]
+  findings: [2 nova.no-start, 6 nova.no-start, 2 nova.no-start, 6 nova.no-start,
+             2 config.unsupported, 6 config.unsupported, 2 config.unsupported, 6 config.unsupported]
 - name: Nova runs no cleaner
   pci: |
     cleaner = /usr/bin/true

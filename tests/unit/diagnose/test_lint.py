@@ -57,3 +57,35 @@ def test_only_errors_fail_the_command_and_warnings_appear_at_start(tmp_path, cap
     printed = capsys.readouterr()
     assert f"{path}:2: warning: vendor_id 'de' is read as 00de [spec.id]" in printed.out
     assert f"warning: {path}:2: vendor_id 'de' is read as 00de" in printed.err
+
+
+@pytest.mark.parametrize(
+    ("option", "harmless", "value", "consequence"),
+    [
+        ("[libvirt]\nimages_type", "qcow2", "rbd", "files on their host"),
+        ("[libvirt]\ncpu_mode", "host-passthrough", "host-model", "virtual hardware"),
+        ("[DEFAULT]\nreclaim_instance_interval", "0", "3600", "deleted server"),
+        ("[DEFAULT]\ninitial_cpu_allocation_ratio", "4.0", "2", "capacity"),
+        ("[DEFAULT]\nresume_guests_state_on_host_boot", "False", "yes", "started"),
+        ("[ephemeral_storage_encryption]\nenabled", "no", "True", "not encrypted"),
+        ("[oslo_messaging_notifications]\ndriver", "noop", "messagingv2", "no notifications"),
+        ("[api]\nvendordata_jsonfile_path", "", "/etc/nova/vendor.json", "metadata"),
+    ],
+)
+def test_a_dropped_option_is_a_warning_if_its_value_changes_what_users_get(
+    tmp_path, option, harmless, value, consequence
+):
+    def warnings(written):
+        (tmp_path / "nova.conf").write_text(f"{option} = {written}\n")
+        return [each.cause for each in lint_files([[tmp_path / "nova.conf"]]) if each.severity == "warning"]
+
+    assert warnings(harmless) == []
+    (warning,) = warnings(value)
+    assert consequence in warning
+
+
+def test_an_option_of_nova_that_is_repeated_in_our_file_is_not_dropped(tmp_path):
+    paths = [tmp_path / "nova.conf", tmp_path / "jetbridge.conf"]
+    for path in paths:
+        path.write_text("[DEFAULT]\ncpu_allocation_ratio = 2\n")
+    assert [each for each in lint_files([paths]) if each.severity != "info"] == []
