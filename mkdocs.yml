@@ -44,6 +44,7 @@ nav:
   - Automation:
       - how-to/application-credentials.md
       - how-to/python-client.md
+      - how-to/core-library.md
       - how-to/terraform.md
       - how-to/packer.md
       - how-to/monitor-guests.md
