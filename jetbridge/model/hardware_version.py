@@ -12,7 +12,9 @@ TUNED = 2
 """One socket, spare PCIe ports, no suspend to RAM, direct disk I/O, memory near the GPU, and parallel preallocation."""
 VENDOR_LAYOUT = 3
 """A root port for each function of an AMD GPU, and the largest PCI window that fits if the usual one does not."""
-LATEST = VENDOR_LAYOUT
+DEVICE_IOTLB = 4
+"""A virtual Intel IOMMU lets devices cache its translations."""
+LATEST = DEVICE_IOTLB
 VERSIONS = range(ORIGINAL, LATEST + 1)
 
 EXPORT_PROPERTY = "jetbridge_hardware_version"

@@ -6,6 +6,8 @@ from dataclasses import replace
 
 from jetbridge.extra_specs.cpus import realtime_cpus
 from jetbridge.extra_specs.settings import GuestSettings
+from jetbridge.model.hardware_version import DEVICE_IOTLB
+from jetbridge.virt.guest.bars import hardware_version
 from jetbridge.virt.guest.options import GuestOptions
 from jetbridge.virt.guest.spec import GuestSpec, HyperV, Iommu, Timer
 
@@ -55,6 +57,8 @@ def with_iommu(guest: GuestSpec, model: str, options: GuestOptions) -> GuestSpec
     # QEMU has only these two widths, and refuses a VFIO device below an IOMMU that is wider than the host's.
     bits = 39 if (options.iommu_address_bits or 48) < 48 else 48
     iommu = Iommu(model, interrupt_remapping=True, caching_mode=True, extended_interrupts=extended, address_bits=bits)
+    if hardware_version(guest) >= DEVICE_IOTLB:
+        iommu = replace(iommu, iotlb=True)
     return replace(guest, iommu=iommu, ioapic="qemu")
 
 

@@ -351,6 +351,7 @@ class Iommu:
     caching_mode: bool | None = value("driver/@caching_mode", ON_OFF, default=None)
     extended_interrupts: bool | None = value("driver/@eim", ON_OFF, default=None)
     address_bits: int | None = value("driver/@aw_bits", INTEGER, default=None)
+    iotlb: bool | None = value("driver/@iotlb", ON_OFF, default=None)
 
 
 @dataclass(frozen=True)

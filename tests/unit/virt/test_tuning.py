@@ -78,3 +78,9 @@ def test_doctor_names_what_the_host_could_improve(tmp_path, files, shares, advic
         (tmp_path / path[1:]).write_text(text)
     check_guest_speed(machine := Machine("h1", Settings(shares=shares)), LocalHostFiles(tmp_path))
     assert all(word in each.fix for word, each in zip(advice, machine.findings, strict=True))
+
+
+@pytest.mark.parametrize(("version", "iotlb"), [(1, None), (3, None), (4, "on")])
+def test_only_the_iommu_of_a_new_guest_has_an_iotlb(version, iotlb):
+    xml = definition(version=version, image_properties={"hw_viommu_model": "intel"})
+    assert parse_xml(xml).find("devices/iommu/driver").get("iotlb") == iotlb
