@@ -60,6 +60,7 @@ from jetbridge.numa.preference import NodePreference
 from jetbridge.virt.capabilities import machine_types, parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
+from jetbridge.virt.device_metadata import device_metadata, has_device_metadata
 from jetbridge.virt.guest import GuestDevices, GuestOptions, build_domain, guest_spec
 from jetbridge.virt.guest.definition import hardware_version_of
 from jetbridge.virt.guest.firmware import with_firmware_of
@@ -125,7 +126,7 @@ def make_config_drive(host: AgentHost, context: RequestContext, claim: Claim) ->
         return
     with host.database.read() as conn:
         key = servers.keypair(conn, server.uuid)
-    files = config_drive_contents(host, server, key)
+    files = config_drive_contents(host, server, key, devices=described_devices(host, context, claim))
     if RECIPES_KEY in server.metadata:
         files[recipe_script.PATH] = recipes.script(host, context, claim, _admin_user(claim.spec.image_properties))
         # cloud-init keeps the boot hook of its first boot, so today's reporter must start before that one's.
@@ -136,7 +137,12 @@ def make_config_drive(host: AgentHost, context: RequestContext, claim: Claim) ->
 
 
 def config_drive_contents(
-    host: AgentHost, server: Server, key: Mapping[str, str] | None, properties: Mapping[str, str] | None = None
+    host: AgentHost,
+    server: Server,
+    key: Mapping[str, str] | None,
+    properties: Mapping[str, str] | None = None,
+    *,
+    devices: Sequence[Mapping[str, object]],
 ) -> dict[str, bytes]:
     """Return the drive's files without the recipes. ``properties`` are those of a rescue image."""
     with host.database.read() as conn:
@@ -152,6 +158,7 @@ def config_drive_contents(
         random_seed=host.random(512),
         networks=networks,
         shares=share_names,
+        devices=devices,
         boot_parts=[
             login_script.HOOK,
             boot_hook.MOUNT_SHARES,
@@ -163,6 +170,38 @@ def config_drive_contents(
     if server.login_offer is not None:
         scripts[login_script.PATH] = login_script.login_script(server.login_offer, admin_user)
     return {**files, **scripts}
+
+
+def described_devices(
+    host: AgentHost, context: RequestContext, claim: Claim, *, with_addresses: bool = True
+) -> Sequence[Mapping[str, object]]:
+    """Return the device metadata for the config drive. The devices have addresses once the domain is defined."""
+    if not has_device_metadata(claim.server):
+        return ()
+    with host.database.read() as conn:  # port binding may have changed the NICs
+        server = replace(claim.server, networks=interfaces.of_server(conn, claim.server.uuid))
+    drivers = [driver for driver in host.drivers_of(claim) if driver.kind == "port"]
+    nics = [nic for driver in drivers for nic in driver.guest_devices(context, claim).nics]
+    info = host.connection.domain_by_uuid(server.uuid) if with_addresses else None
+    return device_metadata(server, nics, host.connection.domain_xml(info.name, defined=True) if info else None)
+
+
+def _deliver_device_metadata(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+    """Write the config drive again, now that libvirt has given the devices their addresses.
+
+    A guest that has run before can start with its previous drive, as it must while Neutron is down.
+    """
+    server = claim.server
+    if host.connection.disks.paths(server.folder).config_drive is None:
+        return
+    try:
+        ownership.require_folder(host, server)
+        make_config_drive(host, context, claim)
+    except JetbridgeError as error:
+        if server.launched_at is None:
+            raise
+        fields = log_fields(context, server.uuid)
+        logger.warning("Could not renew the device metadata of server %s: %s", server.uuid, error, extra=fields)
 
 
 def _admin_user(image_properties: Mapping[str, str]) -> str:
@@ -329,6 +368,8 @@ def start_domain(
         firmware.load_from_folder(host, claim)
         if root_disk.may_lag(host, claim):
             root_disk.grow_before_start(host, context, claim.server)
+    if instead is None and has_device_metadata(claim.server):
+        _deliver_device_metadata(host, context, claim)
     if claim.server.login_offer is not None and claim.server.login_offer.is_pending:
         delivered = instead is None and _deliver_login(host, context, claim, drivers)
         logins.record_start(host, claim.server, delivered=delivered)

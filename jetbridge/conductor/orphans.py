@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
 
@@ -138,10 +139,13 @@ def release_ports(database: Database, ports: Ports) -> None:
         unbound = interfaces.of_host(conn, interfaces.UNBOUND)
         deleted = unbound.keys() - servers.get_many(conn, unbound).keys()
     for uuid in deleted:
+        hostname = None
+        with suppress(ServerNotFound), database.read() as conn:
+            hostname = servers.get(conn, uuid, deleted_too=True).hostname
         for nic in unbound[uuid]:
             try:
                 if nic.port_id is not None:
-                    ports.release(nic.port_id, uuid, delete=nic.made)
+                    ports.release(nic.port_id, uuid, delete=nic.made, hostname=hostname)
                 database.write(partial(interfaces.delete, nic_id=nic.id))
             except JetbridgeError as error:
                 logger.warning("Could not free port %s of deleted server %s; will retry: %s", nic.port_id, uuid, error)

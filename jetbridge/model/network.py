@@ -65,6 +65,7 @@ class Network:
     external: bool = False
     name_on_hosts: str | None = None  # if it differs from ``name``
     zone_hints: tuple[str, ...] = ()
+    qos_policy_id: str | None = None
 
     @property
     def host_network(self) -> str:
@@ -119,6 +120,7 @@ class Port:
     port_security: bool | None = True  # embedded ports only; None: its server is older than the anti-spoofing filter
     created_at: datetime | None = field(default=None, compare=False)
     updated_at: datetime | None = field(default=None, compare=False)
+    dns_name: str | None = None  # None: the service has no DNS integration
 
     @property
     def status(self) -> str:

@@ -126,6 +126,12 @@ class EmbeddedPorts:
 
     # --- ports ---
 
+    def guarantees_bandwidth(self, network: Network) -> bool:
+        return False
+
+    def set_dns_name(self, context: RequestContext | None, port: Port, hostname: str) -> None:
+        """Do nothing: the routed network takes its names from the servers."""
+
     def port(self, port_id: str) -> Port:
         with self._database.read() as conn:
             return rows.get(conn, port_id)
@@ -246,7 +252,9 @@ class EmbeddedPorts:
 
         return self._database.write(write)
 
-    def release(self, port_id: str, server_uuid: str, *, delete: bool, keep: bool = False) -> None:
+    def release(
+        self, port_id: str, server_uuid: str, *, delete: bool, keep: bool = False, hostname: str | None = None
+    ) -> None:
         def write(conn: Connection) -> None:
             try:
                 port = rows.get(conn, port_id)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
@@ -16,6 +17,8 @@ from jetbridge.network.neutron_client import GROUP as GROUP
 from jetbridge.network.neutron_client import NeutronClient, retried, status_of
 from jetbridge.pci.port import VnicType, without_binding
 from jetbridge.pci.request import NumaPolicy
+
+logger = logging.getLogger(__name__)
 
 IDS_PER_REQUEST = 100
 Resource = Mapping[str, Any]
@@ -55,6 +58,30 @@ class NeutronPorts:
         return replace(
             _network(service_view), shared=bool(caller_view.get("shared")), subnets=tuple(map(_subnet, subnets))
         )
+
+    @retried
+    def guarantees_bandwidth(self, network: Network) -> bool:
+        if network.qos_policy_id is None:
+            return False
+        rules = self._client.request("GET", f"qos/policies/{network.qos_policy_id}")["policy"]["rules"]
+        return any(rule["type"] in ("minimum_bandwidth", "minimum_packet_rate") for rule in rules)
+
+    @retried
+    def set_dns_name(self, context: RequestContext | None, port: Port, hostname: str) -> None:
+        if port.dns_name != "":
+            return
+        # Neutron passes the token on to Designate, where the zone is the project's. So the caller tries first, and the
+        # service user only if that is refused, as when the token has expired in the queue.
+        for caller in (context, None):
+            try:
+                self._client.request("PUT", f"ports/{port.id}", caller, json={"port": {"dns_name": hostname}})
+                return
+            except NetworkServiceFailed as error:
+                if status_of(error) == 400:  # such as a name in another domain than Neutron's
+                    logger.warning("Port %s gets no DNS name: %s", port.id, error)
+                    return
+                if caller is None or status_of(error) not in (401, 403, 404):
+                    raise
 
     @retried
     def port(self, port_id: str) -> Port:
@@ -97,7 +124,9 @@ class NeutronPorts:
             return _port(self._update(found, changes))
 
     @retried
-    def release(self, port_id: str, server_uuid: str, *, delete: bool, keep: bool = False) -> None:
+    def release(
+        self, port_id: str, server_uuid: str, *, delete: bool, keep: bool = False, hostname: str | None = None
+    ) -> None:
         with suppress(NotFound):
             found = self._port_request("GET", port_id)
             if found["device_id"] != server_uuid:
@@ -106,6 +135,8 @@ class NeutronPorts:
                 self._port_request("DELETE", port_id)
                 return
             owner = {} if keep else {"device_id": "", "device_owner": ""}
+            if hostname and found.get("dns_name") == hostname.lower():
+                owner["dns_name"] = ""
             self._update(found, {**owner, "binding:host_id": None, **_profile_change(found, {})})
 
     @retried
@@ -199,6 +230,7 @@ def _network(found: Resource) -> Network:
         description=found.get("description") or "",
         mtu=found.get("mtu") or None,
         port_security=found.get("port_security_enabled", True),
+        qos_policy_id=found.get("qos_policy_id"),
     )
 
 
@@ -239,4 +271,5 @@ def _port(found: Resource) -> Port:
         qos=bool(found.get("resource_request")),
         reported_status=found.get("status"),
         subnet_ids=subnet_ids,
+        dns_name=found.get("dns_name"),
     )

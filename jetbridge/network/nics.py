@@ -12,7 +12,7 @@ from jetbridge.model.network import Network, Port
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest
 from jetbridge.network.ports import Ports, may_see, visible_network, visible_networks, visible_port
-from jetbridge.pci.port import VnicType, request_of_port
+from jetbridge.pci.port import PHYSICAL_VNICS, VnicType, request_of_port
 from jetbridge.pci.request import NumaPolicy, PciRequest
 
 DEFAULT = "default"
@@ -46,6 +46,12 @@ class ResolvedNic:
     def vnic_type(self) -> VnicType:
         return self.port.vnic_type if self.port else VnicType.NORMAL
 
+    @property
+    def needs_config_drive(self) -> bool:
+        """Whether the guest must be told the NIC's tag, VLAN or address."""
+        sets_own_vlan = self.vnic_type in PHYSICAL_VNICS and self.network.vlan is not None
+        return bool(self.tag) or sets_own_vlan or any(not subnet.dhcp for subnet in self.network.subnets)
+
 
 def choose(ports: Ports, context: RequestContext, requested: Requested) -> tuple[ResolvedNic, ...]:
     """Resolve the NIC requests, in order.
@@ -56,7 +62,7 @@ def choose(ports: Ports, context: RequestContext, requested: Requested) -> tuple
     if requested == "none":
         return ()
     if requested == "auto":
-        return (ResolvedNic(ports.network(_auto_network(visible_networks(ports, context)).id, context)),)
+        requested = [NicRequest(_auto_network(visible_networks(ports, context)).id)]
     assert not isinstance(requested, str)
     port_ids = [nic.port for nic in requested if nic.port]
     for port_id in port_ids:
@@ -109,13 +115,20 @@ def _resolve(ports: Ports, context: RequestContext, requested: NicRequest) -> Re
         assert requested.network is not None
         network = visible_network(ports, context, requested.network)
         refuse_external(network)
+        if ports.guarantees_bandwidth(network):
+            raise NotSupported(
+                reason=f"network {network.name} has a QoS policy with a minimum bandwidth or packet rate, which Jetbridge"
+                " cannot book: use another network, or a port whose own policy has no minimum"
+            )
         _check_addresses(context, network, requested.fixed_ips)
         return ResolvedNic(network, None, requested.tag, requested.fixed_ips)
     port = visible_port(ports, context, requested.port)
     if port.device_id:
         raise PortInUse(port=port.id, server=port.device_id)
     if port.qos:
-        raise NotSupported(reason=f"port {port.id} asks for bandwidth by a QoS policy: remove the policy from the port")
+        raise NotSupported(
+            reason=f"port {port.id} asks for bandwidth by its own or its network's QoS policy: give the port a policy without a minimum"
+        )
     network = ports.network(port.network_id, context)
     if not may_see(context, network):
         raise Invalid(

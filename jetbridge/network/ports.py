@@ -24,6 +24,14 @@ class Ports(Protocol):
         """Return a network by id or name. Raises ``NotFound``."""
         ...
 
+    def guarantees_bandwidth(self, network: Network) -> bool:
+        """Return whether the network's QoS policy promises a new port a minimum bandwidth or packet rate."""
+        ...
+
+    def set_dns_name(self, context: RequestContext | None, port: Port, hostname: str) -> None:
+        """Give the port its server's hostname as its DNS name, unless it has one or the service has no such names."""
+        ...
+
     def port(self, port_id: str) -> Port:
         """Return a port. Raises ``NotFound``, and ``NotSupported`` for an unsupported VNIC type."""
         ...
@@ -47,9 +55,12 @@ class Ports(Protocol):
         """
         ...
 
-    def release(self, port_id: str, server_uuid: str, *, delete: bool, keep: bool = False) -> None:
+    def release(
+        self, port_id: str, server_uuid: str, *, delete: bool, keep: bool = False, hostname: str | None = None
+    ) -> None:
         """Unbind a server's port, or delete it with ``delete``. With ``keep``, remove only the host binding.
 
+        A port that leaves its server loses a DNS name that equals ``hostname``.
         Do nothing if the port is gone or belongs to another server.
         """
         ...

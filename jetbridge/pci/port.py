@@ -28,6 +28,9 @@ class VnicType(enum.StrEnum):
     ACCELERATOR_DIRECT_PHYSICAL = "accelerator-direct-physical"
 
 
+PHYSICAL_VNICS = frozenset({VnicType.DIRECT_PHYSICAL, VnicType.ACCELERATOR_DIRECT_PHYSICAL})
+"""The types that pass a whole NIC, whose VLAN only the guest can set."""
+
 ACCELERATOR_VNICS = frozenset({VnicType.ACCELERATOR_DIRECT, VnicType.ACCELERATOR_DIRECT_PHYSICAL})
 """VNIC types whose device comes from a device profile."""
 

@@ -29,14 +29,15 @@ def config_drive_files(
     networks: Mapping[str, Network] | None = None,
     boot_parts: Sequence[str] = (),
     shares: Sequence[str] = (),
+    devices: Sequence[Mapping[str, Any]] = (),
 ) -> Mapping[str, bytes]:
     """Return the drive's contents by path. Raises ``Invalid`` for user data that is not base64.
 
     ``public_key`` is that of the server's key pair. ``random_seed`` seeds the guest's entropy pool at its first boot.
-    ``boot_parts`` are the parts of the boot hook.
+    ``boot_parts`` are the parts of the boot hook, and ``devices`` is the result of ``device_metadata``.
     """
     files = {
-        f"{_FOLDER}/meta_data.json": _json(_meta_data(server, public_key, random_seed)),
+        f"{_FOLDER}/meta_data.json": _json(_meta_data(server, public_key, random_seed) | {"devices": devices}),
         f"{_FOLDER}/network_data.json": _json(network_data(server.networks, networks or {})),
         f"{_FOLDER}/vendor_data.json": _json(_vendor_data(server, boot_parts)),
     }
@@ -73,11 +74,6 @@ def _meta_data(server: Server, public_key: str | None, random_seed: bytes | None
         "availability_zone": server.availability_zone or "nova",
         "project_id": server.project_id,
         "meta": dict(server.metadata),
-        "devices": [
-            {"type": "nic", "bus": "none", "address": "none", "mac": nic.mac, "tags": [nic.tag]}
-            for nic in server.networks
-            if nic.tag
-        ],
     }
     if server.key_name and public_key:
         content["public_keys"] = {server.key_name: public_key}

@@ -33,12 +33,12 @@ def _addresses(nic: NetworkRequest, network: Network) -> Iterator[dict[str, Any]
 
 def _configuration(address: str, subnet: Subnet) -> dict[str, Any]:
     prefix = ip_network(subnet.cidr)
-    if subnet.dhcp:
-        return {"type": f"ipv{prefix.version}_{subnet.ipv6_mode or 'dhcp'}"}
+    if subnet.dhcp and not subnet.ipv6_mode:
+        return {"type": f"ipv{prefix.version}_dhcp"}
     default = [(prefix.supernet(new_prefix=0), subnet.gateway)] if subnet.gateway else []
     routes = [*default, *((ip_network(destination), hop) for destination, hop in subnet.routes)]
     return {
-        "type": f"ipv{prefix.version}",
+        "type": f"ipv6_{subnet.ipv6_mode}" if subnet.ipv6_mode else f"ipv{prefix.version}",
         "ip_address": address,
         "netmask": str(prefix.netmask),
         "routes": [

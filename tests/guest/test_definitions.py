@@ -11,6 +11,7 @@ from jetbridge.errors import HypervisorError, NotSupported
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT, required_traits
 from jetbridge.virt.capabilities import host_resources, machine_types
+from jetbridge.virt.device_metadata import device_metadata
 from jetbridge.virt.guest import GuestOptions, MdevHostdev, build_domain
 from jetbridge.virt.guest.layout import layout_of
 from jetbridge.virt.guest.pcie_ports import SPARE_PORTS, free_ports, is_pcie, with_spare_ports
@@ -22,7 +23,8 @@ from jetbridge.virt.libvirt.connection import LibvirtConnection
 from tests.guest.hardware import machine_and_addresses
 from tests.unit.extra_specs.samples import ALL_FILES, flavor_and_image_properties, guest_of, random_keys
 from tests.unit.virt.fleets import open_simulated_host
-from tests.unit.virt.guests import FILES, FOLDER, MDEVS, NICS, device, port_nics, request
+from tests.unit.virt.guests import FILES, FOLDER, MDEVS, NICS, device, port_nics, request, translate
+from tests.unit.virt.tagged_guest import tagged_guest
 
 pytestmark = pytest.mark.timeout(900)
 EMULATED = GuestOptions(virt_type="qemu")
@@ -157,3 +159,24 @@ def test_the_simulator_refuses_what_libvirt_refuses(libvirt, tmp_path, changes):
     for connection in (libvirt, open_simulated_host(tmp_path, "vcpus: 4")[0]):
         with pytest.raises(HypervisorError, match=r"^define_domain failed"):
             connection.define_domain(build_domain(replace(PLAIN, **changes)))
+
+
+def test_the_device_metadata_has_the_addresses_that_libvirt_chose(libvirt):
+    server, nics, generated = tagged_guest()
+    libvirt.define_domain(generated)
+    xml = libvirt.domain_xml(server.domain_name, defined=True)
+    described = {each.get("mac"): each for each in device_metadata(server, nics, xml)}
+    for nic in nics:
+        host_bus = nic.address[5:7] if nic.vnic_type.endswith("physical") else ""
+        path = f"devices/*[mac/@address='{nic.mac}' or source/address/@bus='0x{host_bus}']/address"
+        (address,) = etree.fromstring(xml).xpath(path)
+        assert described[nic.mac]["address"] == "{domain}:{bus}:{slot}.{function}".format_map(address.attrib).replace(
+            "0x", ""
+        )
+    assert len({described[nic.mac]["address"] for nic in nics}) == len(nics)
+
+
+def test_libvirt_accepts_the_iommu_of_a_new_guest(libvirt):
+    guest = translate(image_properties={"hw_viommu_model": "intel"}, options=EMULATED).guest
+    libvirt.define_domain(build_domain(guest))
+    assert "iotlb='on'" in libvirt.domain_xml(guest.name)

@@ -180,7 +180,8 @@ class OpenStack:
             "neutron": {
                 "DEFAULT": {
                     "core_plugin": "ml2",
-                    "service_plugins": "router",
+                    "service_plugins": "router,qos",
+                    "dns_domain": "example.org.",
                     "state_path": folder,
                     "api_paste_config": VENV / "etc/neutron/api-paste.ini",
                     "agent_down_time": 86400,
@@ -191,7 +192,7 @@ class OpenStack:
                     "project_network_types": "vxlan",
                     "tenant_network_types": "vxlan",  # its name in older releases
                     "mechanism_drivers": "openvswitch,sriovnicswitch",
-                    "extension_drivers": "port_security",
+                    "extension_drivers": "port_security,dns,qos",
                 },
                 "ml2_type_vlan": {"network_vlan_ranges": "n1:100:199"},
                 "ml2_type_vxlan": {"vni_ranges": "1:100"},

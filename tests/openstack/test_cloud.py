@@ -199,6 +199,51 @@ def test_a_server_shows_the_address_port_state_mtu_and_security_groups_from_neut
     cloud.until(lambda: "192.0.2.254" in str(cloud.show(server)["addresses"]), "network-changed is applied")
 
 
+def test_a_port_has_its_servers_name_while_it_is_attached(cloud, openstack, boot, vlan, direct_port):
+    def name_of(port):
+        return openstack.api("alice", "neutron").get(f"/ports/{port}").json()["port"]["dns_name"]
+
+    named = openstack.create("alice", "neutron", "port", network_id=vlan, dns_name="mine")["id"]
+    server = boot(name="Web1", networks=[{"uuid": vlan}, {"port": named}])
+    wait_active(cloud, server)
+    attachment = {"interfaceAttachment": {"port_id": direct_port}}
+    assert cloud.client.post(f"/servers/{server}/os-interface", json=attachment).is_success
+    assert sorted(port["dns_name"] for port in ports_of(openstack, server)) == ["mine", "web1", "web1"]
+    cloud.delete(server)
+    cloud.until(lambda: not ports_of(openstack, server), "the ports are released")
+    assert name_of(direct_port) == ""
+    assert name_of(named) == "mine"
+
+
+def test_a_host_name_that_neutron_refuses_does_not_fail_the_boot(cloud, openstack, boot, vlan):
+    server = boot(hostname="web.42", networks=[{"uuid": vlan}])
+    wait_active(cloud, server)
+    assert [port["dns_name"] for port in ports_of(openstack, server)] == [""]
+
+
+def test_a_network_with_a_minimum_bandwidth_refuses_only_new_ports(cloud, openstack, boot):
+    neutron = openstack.api("admin", "neutron")
+    policy = neutron.post("/qos/policies", json={"policy": {"name": unique("qos")}}).json()["policy"]["id"]
+    neutron.post(f"/qos/policies/{policy}/bandwidth_limit_rules", json={"bandwidth_limit_rule": {"max_kbps": 9000}})
+    provider = {"provider:network_type": "vlan", "provider:physical_network": "n1"}
+    project = openstack.session("alice").get_project_id()
+    limited = network(openstack, "admin", project_id=project, qos_policy_id=policy, **provider)
+    server = boot(networks=[{"uuid": limited}])
+    wait_active(cloud, server)
+    cloud.client.post(f"/servers/{server}/action", json={"shelve": None})
+    cloud.wait(server, "SHELVED_OFFLOADED")
+    minimum = neutron.post("/qos/policies", json={"policy": {"name": unique("qos")}}).json()["policy"]["id"]
+    neutron.post(f"/qos/policies/{minimum}/minimum_bandwidth_rules", json={"minimum_bandwidth_rule": {"min_kbps": 10}})
+    neutron.put(f"/networks/{limited}", json={"network": {"qos_policy_id": minimum}})
+
+    assert "minimum bandwidth" in boot(refused=400, networks=[{"uuid": limited}])
+    assert cloud.client.post(f"/servers/{server}/action", json={"unshelve": None}).is_success
+    wait_active(cloud, server)
+    attach = cloud.client.post(f"/servers/{server}/os-interface", json={"interfaceAttachment": {"net_id": limited}})
+    assert attach.status_code == 400
+    assert "minimum bandwidth" in attach.text
+
+
 def test_a_port_deleted_in_neutron_is_detached_and_its_function_freed(cloud, openstack, boot, direct_port):
     server = wait_active(cloud, boot(networks=[{"port": direct_port}]))["id"]
     openstack.api("admin", "neutron").delete(f"/ports/{direct_port}")

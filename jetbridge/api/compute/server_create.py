@@ -215,7 +215,7 @@ def _store(call: Call, conn: Connection, planned: Plan, new: Server, spec: Reque
     if planned.volumes:
         settings = guest_settings(planned.flavor, planned.image.properties)
         devices = block_devices.new_devices(conn, planned.volumes, planned.flavor, settings, call.services.new_id)
-        new = replace(new, volumes=devices)
+        new = replace(new, volumes=devices, config_drive=new.config_drive or any(each.tag for each in devices))
     server = servers.create(
         conn, new, pci_requests=spec.pci_requests, numa_topology=spec.numa_topology, keypair=planned.keypair
     )
@@ -252,7 +252,7 @@ def _server(call: Call, planned: Plan, index: int, count: int, requests: Sequenc
         or bool(requested_shares(planned.hints))
         or reports_load(planned.flavor)
         or planned.image.properties.get("img_config_drive") == "mandatory"
-        or any(not subnet.dhcp for nic in planned.nics for subnet in nic.network.subnets),
+        or any(nic.needs_config_drive for nic in planned.nics),
         access_ip_v4=new.accessIPv4,
         access_ip_v6=new.accessIPv6,
         auto_disk_config=new.disk_config == "AUTO",

@@ -10,7 +10,7 @@ from lxml import etree
 from jetbridge.errors import GuestXmlInvalid
 from jetbridge.extra_specs.settings import GuestSettings
 from jetbridge.extra_specs.table import NIC_LIMITS
-from jetbridge.pci.port import VnicType
+from jetbridge.pci.port import PHYSICAL_VNICS, VnicType
 from jetbridge.virt.connection import NetworkInfo
 from jetbridge.virt.guest import mapping
 from jetbridge.virt.guest.address import read_address
@@ -41,6 +41,7 @@ class GuestNic:
     tap: str | None = None
     mtu: int | None = None
     only_address: str | None = None  # the anti-spoofing filter drops packets from other addresses
+    trusted: bool = False
 
     @property
     def shares_memory(self) -> bool:
@@ -97,7 +98,7 @@ def element_of(nic: GuestNic, model: str = "virtio") -> Interface | PciHostdev:
             )
     assert nic.address is not None
     address = read_address(nic.address)
-    if nic.vnic_type in (VnicType.DIRECT_PHYSICAL, VnicType.ACCELERATOR_DIRECT_PHYSICAL):
+    if nic.vnic_type in PHYSICAL_VNICS:
         # The host can set the MAC and VLAN only of a VF. A PF keeps its own.
         return PciHostdev(managed=nic.managed, source=address)
     # A SmartNIC's own system sets the VLAN of remote-managed VFs.
@@ -116,21 +117,24 @@ def element_xml(element: Interface | PciHostdev) -> str:
 
 
 def attached_xml(xml: str, mac: str, address: str | None) -> str | None:
-    """Return a NIC's element from a domain's XML, for detaching it, or None if it is absent.
-
-    It is the interface with this MAC address, or else the ``<hostdev>`` of the function at ``address``.
-    """
+    """Return a NIC's element from a domain's XML, for detaching it, or None if it is absent."""
     devices = mapping.read(xml).find("devices")
     if devices is None:
         raise GuestXmlInvalid(path="domain/devices", reason="is missing")
+    element = find_nic(devices, mac, address)
+    return None if element is None else mapping.to_text(_without_additions(element))
+
+
+def find_nic(devices: etree._Element, mac: str, address: str | None) -> etree._Element | None:
+    """Return the interface with this MAC address, or else the ``<hostdev>`` of the function at ``address``."""
     for element in devices.iterchildren("interface"):
         found = element.find("mac")
         if found is not None and (found.get("address") or "").lower() == mac.lower():
-            return mapping.to_text(_without_additions(element))
+            return element
     for element in devices.iterchildren("hostdev"):
         is_pci = (element.get("mode"), element.get("type")) == ("subsystem", "pci")
         if address and is_pci and str(mapping.parse(PciHostdev, element).source) == address:
-            return mapping.to_text(_without_additions(element))
+            return element
     return None
 
 

@@ -19,4 +19,5 @@ def test_each_address_is_configured_as_its_subnet_says():
         ("10.0.0.0", "255.0.0.0", "192.0.2.3"),
     ]
     assert (second["type"], data["links"][0]["mtu"]) == ("ipv6_slaac", 1450)
+    assert second["ip_address"] == "2001:db8::9"
     assert data["services"] == [{"type": "dns", "address": "192.0.2.2"}]

@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 
 from jetbridge.accelerator import ports as accelerator_ports
+from jetbridge.compute import store
 from jetbridge.compute.devices.port import addresses, plugging, warnings
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import interfaces, pci_devices, server_arqs
@@ -22,6 +23,7 @@ from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest, Server, TaskState
 from jetbridge.network.vifs import check_binding
 from jetbridge.pci.device import DeviceType, PciDevice
+from jetbridge.pci.parsing import lenient_bool
 from jetbridge.pci.port import ACCELERATOR_VNICS, DEVICE_VNICS, VnicType, binding_profile
 from jetbridge.virt.children import netdev_of, vdpa_devices
 from jetbridge.virt.connection import NetworkInfo
@@ -114,6 +116,9 @@ def bind_port(
             )
     host.database.write(lambda conn: interfaces.update(conn, nic.id, port_id=port.id, mac=port.mac, now=host.now()))
     check_binding(port, host.name)
+    # Neutron's DHCP server offers the name to the guest, so a port that a guest already uses stays as it is.
+    if server.hostname and (server.launched_at is None or nic.task == "attach"):
+        host.ports.set_dns_name(context, port, server.hostname)
     if port.fixed_ips != nic.fixed_ips:
         host.database.write(lambda conn: interfaces.set_automatic_ips(conn, nic.id, port.fixed_ips))
     if nic.vnic_type is VnicType.DIRECT_PHYSICAL and nic.request_id and function is not None:
@@ -171,7 +176,8 @@ def _release(host: AgentHost, context: RequestContext | None, server_uuid: str, 
     with host.network_span(context, "release", server_uuid, port=nic.port_id or nic.mac):
         port_id = nic.port_id or _find_unrecorded_port(host, server_uuid, nic)
         if port_id is not None:
-            host.ports.release(port_id, server_uuid, delete=nic.made)
+            server = None if nic.made else store.server(host, server_uuid, deleted_too=True)
+            host.ports.release(port_id, server_uuid, delete=nic.made, hostname=server.hostname if server else None)
     plugging.unplug(host, nic)
     changes: interfaces.Changes = {"host": None, "claim_uuid": None}
     if nic.made:
@@ -201,7 +207,8 @@ def guest_nic(host: AgentHost, server: Server, nic: NetworkRequest, port: Port, 
     Raises ``HypervisorError`` if the host lacks its network or interface.
     """
     vlan = str(port.vif_details.get("vlan") or "")
-    base_nic = GuestNic(nic.mac, nic.vnic_type, vlan=int(vlan) if vlan.isdecimal() else None)
+    trusted = lenient_bool(port.profile.get("trusted"))
+    base_nic = GuestNic(nic.mac, nic.vnic_type, vlan=int(vlan) if vlan.isdecimal() else None, trusted=trusted)
     if function is not None:
         base_nic = replace(base_nic, address=function.address, managed=function.managed)
     match nic.vnic_type:

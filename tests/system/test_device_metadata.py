@@ -1,0 +1,55 @@
+"""What the config drive tells a guest about its ports. The simulator assigns no PCI addresses."""
+
+import json
+
+import pytest
+
+from tests.system.cloud import VF_CARD, host, running
+from tests.system.logins import drive_files
+from tests.system.moves import Guest, post
+
+SPEC = [{"vendor_id": VF_CARD["vendor_id"], "physical_network": "n1"}]
+
+
+@pytest.fixture
+def cloud(tmp_path):
+    fleet = {"hosts": [host("h1", [VF_CARD])], "config": {"pci": {"device_spec": SPEC}}}
+    with running(tmp_path, fleet) as started:
+        yield started
+
+
+def new_port(cloud, kind):
+    provider = {"provider:network_type": "vlan", "provider:physical_network": "n1", "provider:segmentation_id": 42}
+    network = post(cloud, "/network/v2.0/networks", {"network": {"name": "data", **provider}})["network"]
+    port = {"network_id": network["id"], "binding:vnic_type": kind}
+    return post(cloud, "/network/v2.0/ports", {"port": port})["port"]["id"]
+
+
+def boot(cloud, **fields):
+    server = cloud.boot(cloud.flavor("small", {}), **fields)
+    cloud.wait(server, "ACTIVE")
+    return Guest(cloud, server)
+
+
+def devices_of(cloud):
+    (drive,) = cloud.state.rglob("disk.config")
+    return json.loads(drive_files(drive)["openstack/latest/meta_data.json"])["devices"]
+
+
+def test_a_guest_with_a_whole_nic_is_told_its_vlan_without_asking_for_a_drive(cloud):
+    port = new_port(cloud, "direct-physical")
+    boot(cloud, networks=[{"port": port}])
+    (device,) = devices_of(cloud)
+    assert device["vlan"] == 42
+    assert device["mac"] == cloud.client.get(f"{cloud.url}/network/v2.0/ports/{port}").json()["port"]["mac_address"]
+
+
+def test_an_attached_port_is_listed_from_the_next_start(cloud):
+    guest = boot(cloud, config_drive=True)
+    attachment = {"port_id": new_port(cloud, "direct"), "tag": "data"}
+    post(cloud, f"/compute/v2.1/servers/{guest.id}/os-interface", {"interfaceAttachment": attachment})
+    guest.do("os-stop")
+    guest.do("os-start")
+    (device,) = devices_of(cloud)
+    assert device["tags"] == ["data"]
+    assert device["vlan"] == 42
