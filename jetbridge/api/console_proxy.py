@@ -10,7 +10,7 @@ import socket
 import struct
 from collections import Counter, defaultdict
 from collections.abc import Awaitable, Callable, Iterator
-from contextlib import AsyncExitStack, contextmanager, suppress
+from contextlib import AsyncExitStack, contextmanager, nullcontext, suppress
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -27,6 +27,7 @@ from starlette.websockets import WebSocket, WebSocketDisconnect, WebSocketState
 
 from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.services import ApiServices
+from jetbridge.api.ssh_sessions import SshSessions
 from jetbridge.config.settings import Settings
 from jetbridge.db import console_tickets, servers
 from jetbridge.db.clock import utcnow
@@ -41,7 +42,7 @@ from jetbridge.errors import (
     UnknownDestination,
 )
 from jetbridge.identity.authenticator import Authenticator
-from jetbridge.model.console import ConsoleKind
+from jetbridge.model.console import SSH_PORT, ConsoleKind
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import PowerState, Server
 from jetbridge.policy.engine import require
@@ -123,6 +124,7 @@ class ConsoleProxy:
         self.app = app
         self._services = services
         self._sessions = OpenSessions(services.settings)
+        self._ssh_sessions = SshSessions(services.database)
         self._opening: dict[str, anyio.CapacityLimiter] = defaultdict(partial(anyio.CapacityLimiter, OPENING_SESSIONS))
         # Distributions replace noVNC's bundled libraries with links to their own packages.
         self._files = StaticFiles(directory=services.settings.novnc_dir, check_dir=False, follow_symlink=True)
@@ -160,7 +162,9 @@ class ConsoleProxy:
                 logger.warning("Refused a console or tunnel: %s", error)
                 raise HTTPException(error.http_status, error.message) from None
             await client.accept("binary" if "binary" in client.scope["subprotocols"] else None)
-            await _relay(client, guest, check, tunnel=tunnel)
+            counted = self._ssh_sessions.counted() if ticket.port == SSH_PORT else nullcontext()
+            async with counted, stack.pop_all():  # the session frees its places before its end is stored
+                await _relay(client, guest, check, tunnel=tunnel)
 
     def _find(self, token: str) -> tuple[console_tickets.Ticket, Server]:
         with self._services.database.read() as conn:

@@ -240,6 +240,12 @@ def running_units(patterns: Sequence[str]) -> list[str]:
     return [line.split()[0] for line in listed.splitlines()]
 
 
+def main_process(unit: str) -> int:
+    """Return the ID of a unit's main process, or 0 if it has none."""
+    command = ["systemctl", "show", "--property=MainPID", "--value", unit]
+    return int(subprocess.run(command, capture_output=True, text=True, check=False).stdout.strip() or 0)
+
+
 def helper_problem(state: Path) -> str | None:
     """Ask the running helper for its version, if ``state`` is the installed service's folder and the caller may."""
     is_installed = is_running("jetbridge-helper") and state.resolve() == state_of_host(Path("/")).resolve()

@@ -41,7 +41,7 @@ http_basic_auth_user_file = {users}
 """
 _HEADING = """\
 # After a change, run `jetbridge lint {config}` and `systemctl restart {unit}`.
-# Guests keep running during a restart.
+# Guests keep running during a restart, but their SSH sessions end. `jetbridge status` counts those.
 
 """
 _CONTROLLER = """\

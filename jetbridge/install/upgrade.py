@@ -25,6 +25,7 @@ from jetbridge.files.durable import sync
 from jetbridge.install import machine
 from jetbridge.install.backup_timer import BackupTimer
 from jetbridge.install.plan import CONFIG, NETWORK_UNIT, UNITS, PlannedFile
+from jetbridge.install.restart_effect import restart_effect
 from jetbridge.install.shipped import adapted_to_state, program, shipped_files, shipped_text
 from jetbridge.install.unit_merge import merge_unit, program_of, with_program
 from jetbridge.scheduler.filters.loader import unknown_filters
@@ -78,7 +79,7 @@ class Upgrade:
         record.stopped = sorted({*record.stopped, *running} - jobs)
         self._save(record)
         if running:
-            self._say(f"stopping {', '.join(running)}. Guests keep running")
+            self._say(f"stopping {', '.join(running)}. {restart_effect(self._root)}")
             machine.systemctl("stop", *running)
         return record
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import enum
 
+SSH_PORT = 22
+
 
 class ConsoleKind(enum.StrEnum):
     """What a ticket opens. The consoles have the Compute API's protocol names."""

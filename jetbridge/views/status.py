@@ -128,6 +128,8 @@ class StatusView(TypedDict):
     suspect_cards: list[SuspectCard]
     servers: dict[str, int]
     """By state."""
+    ssh_sessions: int
+    """The tunnels to a guest's port 22, through all APIs. A restart of the services ends them."""
     filters: FilterStatus | None
     """Null if no scheduler responds."""
     aliases: list[str]

@@ -288,3 +288,22 @@ class TestAntiSpoofing:
         teams.cloud.execute_sql("update ports set port_security = null where id = :id", id=port["id"])
         assert self.allowed_address(teams, server) is None
         assert not teams.ok("GET", f"/network/v2.0/ports/{port['id']}")["port"]["port_security_enabled"]
+
+
+def test_status_counts_the_ssh_sessions_that_a_restart_would_end(teams, capsys):
+    def wait_for(count):
+        teams.cloud.until(lambda: teams.ok("GET", "/jetbridge/v1/status")["ssh_sessions"] == count, f"{count} are open")
+
+    def opened(port):
+        path = teams.ok("POST", "/jetbridge/v1/servers/vm/tunnels", {"port": port}, "ana")["tunnel"]["path"]
+        return connect(teams.cloud.url.replace("http", "ws") + path)
+
+    teams.cloud.execute_sql("INSERT INTO ssh_sessions VALUES ('a killed API', 5, '2020-01-01 00:00:00.000000')")
+    wait_for(0)
+    with opened(7), opened(22):
+        with opened(22):
+            wait_for(2)
+            assert run(["status", "--url", teams.cloud.url, "--user", "admin", "--password", "secret"]) == 0
+            assert "a restart would end 2 SSH sessions" in capsys.readouterr().out
+        wait_for(1)
+    wait_for(0)

@@ -16,7 +16,7 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
-from jetbridge.db import device_health, fleet_health, host_failures, inventory, operations, servers
+from jetbridge.db import device_health, fleet_health, host_failures, inventory, operations, servers, ssh_sessions
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
@@ -59,6 +59,7 @@ def status(services: ServicesOf, context: ContextOf) -> StatusView:
         blamed = host_failures.listing(conn, now)
         suspects = device_health.suspects(conn)
         states = servers.counts_by_state(conn)
+        sessions = ssh_sessions.count(conn, now)
     has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
     return {
         "version": __version__,
@@ -101,6 +102,7 @@ def status(services: ServicesOf, context: ContextOf) -> StatusView:
         "conditions": dict(sorted(fleet.conditions.items())),
         "suspect_cards": [{"host": host, "address": address} for host, address, _ in suspects],
         "servers": {state.value: count for state, count in sorted(states.items())},
+        "ssh_sessions": sessions,
         "filters": _filters(services, context) if has_scheduler else None,
         "aliases": sorted(services.aliases),
     }

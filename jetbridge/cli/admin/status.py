@@ -45,8 +45,8 @@ def status(service: Service, as_json: Json = False) -> None:
     """Show the service's health.
 
     Reports to admins: hosts up and down, services by version, Placement, devices and
-    servers by state, running drains, backups, channels for notices, and failed
-    device discovery.
+    servers by state, the SSH sessions that a restart would end, running drains,
+    backups, channels for notices, and failed device discovery.
 
     [bold]Examples[/bold]
 
@@ -161,6 +161,8 @@ def _devices(report: StatusView) -> Lines:
 
 def _servers(report: StatusView) -> Lines:
     yield f"servers  {cell(report['servers'])}", None
+    if (sessions := report.get("ssh_sessions")) is not None:
+        yield f"ssh      a restart would end {counted(sessions, 'SSH session')}", None
     for drain in report.get("drains", ()):
         moved = sum(server["moved"] for server in drain["servers"])
         yield f"drain    {drain['host']}: {moved} of {counted(len(drain['servers']), 'server')} moved", None

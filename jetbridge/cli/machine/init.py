@@ -214,7 +214,9 @@ def _show_plan(
     if needs_rule := runs_guests and rule.is_missing:
         typer.echo(rule.plan)
     if needs_restart := bool(changed_files) and root == SYSTEM and machine.is_running("jetbridge"):
-        typer.echo("restart the service jetbridge. Guests keep running")
+        from jetbridge.install.restart_effect import restart_effect
+
+        typer.echo(f"restart the service jetbridge. {restart_effect(root)}")
     # Propose GPU flavors only with a new configuration: an existing one may lack their aliases.
     aliased_gpus = gpus if any(file.path == root / plan.CONFIG for file in files) else ()
     creates_files = bool(_missing(planned, root))

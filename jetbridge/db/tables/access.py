@@ -75,6 +75,14 @@ console_tickets = Table(
     Column("port", Integer),  # the guest's TCP port, for a tunnel
 )
 
+ssh_sessions = Table(
+    "ssh_sessions",
+    metadata,
+    Column("process", short_text(36), primary_key=True),
+    Column("sessions", Integer, nullable=False),
+    Column("expires_at", moment(), nullable=False),
+)
+
 key_pairs = Table(
     "key_pairs",
     metadata,

@@ -46,7 +46,7 @@ def _service_stopped(timer: BackupTimer, state: Path) -> Iterator[None]:
     """Start the service again after a failure too. Raises ``StateDirInUse`` if it runs without its unit."""
     has_unit = timer.controls_systemd and (timer.root / MACHINE_FILES[1]).exists()
     if has_unit:
-        note("stopping the service. Guests keep running")
+        note("stopping the service. Guests keep running, but their SSH sessions will end")
         machine.systemctl("stop", "jetbridge")
     try:
         folder = StateDir(state)
