@@ -2,13 +2,14 @@
 
 The advice is written when it is read, because it depends on the reader's rights and on the holders' present state.
 A command is suggested only if admission offers it, and the request then starts in the scheduler's dry run.
+No command stops someone else's server: the advice names its owner instead.
 The functions ask the scheduler, so call them outside any transaction.
 """
 
 from __future__ import annotations
 
 import logging
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -54,16 +55,21 @@ MAX_NAMED = 3
 _DEVICE_RULES = (OTHER_DEVICES, "pci", "device", "placement.eligible")
 _CAPACITY_RULES = ("cpu", "ram", "numa", "pci.numa", "placement.conflict")
 
+UserName = Callable[[str], str | None]
+"""Returns a user's name, given the ID."""
+
 
 class Advice(NamedTuple):
     """``max_wait_seconds`` is the wait for which the refused request can ask, or 0 if the queue would not take it.
 
     ``holder`` is a stopped server of the request's project that the caller can release, so that the request starts.
+    ``owner`` names its owner, if that is someone else.
     """
 
     text: str = ""
     max_wait_seconds: int = 0
     holder: str | None = None
+    owner: str | None = None
 
 
 class _Holder(NamedTuple):
@@ -80,6 +86,7 @@ def advice(
     context: RequestContext,
     spec: RequestSpec,
     rules: Collection[str],
+    user_name: UserName,
     *,
     excluded: Sequence[str] = (),
     how_to_wait: str | None = None,
@@ -102,14 +109,16 @@ def advice(
         holders = _holders(conn, context, found, services.settings.service_down_time)
         longest = longest_wait(waiting.with_present_key(conn, spec.full_flavor), services.settings.queue_max_wait_hours)
     proven, can_wait = _tried(services, context, spec, excluded, holders, shared)
-    sentences += _sentences(context, proven)
+    sentences += _sentences(context, proven, user_name)
     own = (each.server for each in proven if each.release and each.server.project_id == spec.project_id)
     stopped = [each for each in own if _is_stopped(each) and context.sees(each.project_id)]
+    stopped.sort(key=lambda each: each.user_id != context.user)
+    owner = _other_owner(context, stopped[0], user_name) if stopped else None
     holder = name_in_commands(stopped[0], context.project) if stopped else None
     if how_to_wait and can_wait and longest:
         sentences.append(f"To wait in the queue, {how_to_wait.format(duration=format_duration(longest))}.")
-        return Advice(" ".join(filter(None, sentences)), longest, holder)
-    return Advice(" ".join(filter(None, sentences)), holder=holder)
+        return Advice(" ".join(filter(None, sentences)), longest, holder, owner)
+    return Advice(" ".join(filter(None, sentences)), holder=holder, owner=owner)
 
 
 def _own_reservation(conn: Connection, spec: RequestSpec) -> str:
@@ -130,7 +139,7 @@ def _own_reservation(conn: Connection, spec: RequestSpec) -> str:
 
 
 def advice_while_waiting(
-    services: ApiServices, context: RequestContext, spec: RequestSpec, excluded: Sequence[str]
+    services: ApiServices, context: RequestContext, spec: RequestSpec, excluded: Sequence[str], user_name: UserName
 ) -> str:
     """Return sentences about the holders of the devices that a request in the queue could use."""
     with services.database.read() as conn:
@@ -139,10 +148,12 @@ def advice_while_waiting(
     if not holders:
         return ""
     proven, _ = _tried(services, context, spec, excluded, holders, shared=True)
-    return " ".join(_sentences(context, proven))
+    return " ".join(_sentences(context, proven, user_name))
 
 
-def with_advice(services: ApiServices, context: RequestContext, server: Server, fault: Fault) -> Fault:
+def with_advice(
+    services: ApiServices, context: RequestContext, server: Server, fault: Fault, user_name: UserName
+) -> Fault:
     """Add the advice to the fault of a server that found no host. Use the full message, which ends with a hint."""
     if server.host is not None or server.deleted or fault.message.startswith(restores.REASON):
         return fault
@@ -153,7 +164,8 @@ def with_advice(services: ApiServices, context: RequestContext, server: Server, 
     if not rules or any(each.passed for each in last_attempt):
         return fault
     again = f"delete this server and create it with `--hint {WAIT_HINT}={{duration}}`"
-    text = advice(services, context, spec, rules, how_to_wait=None if server.launched_at else again, shared=True).text
+    how_to_wait = None if server.launched_at else again
+    text = advice(services, context, spec, rules, user_name, how_to_wait=how_to_wait, shared=True).text
     return replace(fault, message=f"{fault.whole_message.rstrip('.')}. {text}" if text else fault.whole_message)
 
 
@@ -247,16 +259,14 @@ def _shelved(holder: _Holder) -> Freed:
     return {"released": [], "shelved": [holder.server.uuid]}
 
 
-def _sentences(context: RequestContext, holders: Sequence[_Holder]) -> Iterator[str]:
+def _sentences(context: RequestContext, holders: Sequence[_Holder], user_name: UserName) -> Iterator[str]:
     visible = [each for each in holders if context.sees(each.server.project_id)]
-    visible.sort(key=lambda each: (not each.release, not each.shelve))
+    visible.sort(key=lambda each: (not each.release, not each.shelve, each.server.user_id != context.user))
     for holder in visible[:MAX_NAMED]:
         state = "is stopped and still holds" if _is_stopped(holder.server) else "is using"
-        if commands := ", or ".join(filter(None, (holder.release, holder.shelve))):
-            remedy = f": free them with {commands}"
-        else:
-            remedy = " in a reservation" if holder.reserved else ""
-        yield f"Server {holder.server.display_name} {state} such resources{remedy}."
+        owner = _other_owner(context, holder.server, user_name)
+        subject = f"{holder.server.display_name} of {owner}" if owner else holder.server.display_name
+        yield f"Server {subject} {state} such resources{_remedy(holder, is_own=owner is None)}."
     if len(visible) > MAX_NAMED:
         yield f"`jetbridge servers` lists {counted(len(visible) - MAX_NAMED, 'more holder')}."
     # Reveal no names, projects or counts of servers that the caller cannot see.
@@ -265,6 +275,22 @@ def _sentences(context: RequestContext, holders: Sequence[_Holder]) -> Iterator[
         yield "A stopped server of another project holds such resources: an administrator can release it."
     elif hidden:
         yield "Another project is using such resources."
+
+
+def _other_owner(context: RequestContext, server: Server, user_name: UserName) -> str | None:
+    """Return the owner's name, or None for the caller's own server."""
+    return None if server.user_id == context.user else user_name(server.user_id) or server.user_id
+
+
+def _remedy(holder: _Holder, *, is_own: bool) -> str:
+    commands = ", or ".join(filter(None, (holder.release, holder.shelve)))
+    if not commands:
+        return " in a reservation" if holder.reserved else ""
+    if is_own:
+        return f": free them with {commands}"
+    if holder.release and _is_stopped(holder.server):  # that ends no work, and the command asks first
+        return f": free them with `jetbridge release {holder.server.uuid}`"
+    return ": ask its owner to free them"
 
 
 def _is_stopped(server: Server) -> bool:

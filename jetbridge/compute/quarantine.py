@@ -66,7 +66,7 @@ def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) 
         raise Conflict(f"Server {server_uuid} has an open resize or migration. Confirm or revert it first.")
     domain = host.connection.domain_by_uuid(server_uuid)
     if claim.server.task_state or store.is_busy(host, server_uuid) or (domain and domain.state in RUNNING):
-        raise Conflict(f"Server {server_uuid} is running or busy. Stop it first: openstack server stop {server_uuid}")
+        raise Conflict(f"Server {server_uuid} is running or busy. Stop it first: jetbridge stop {server_uuid}")
     drivers, unhealthy = host.drivers_of(claim), problems(host).keys()
     for driver in drivers:
         if not isinstance(driver, ReplacesDevices) and (

@@ -37,7 +37,7 @@ def vacate_stopped(host: AgentHost, view: HostView) -> None:
 def findings(view: HostView) -> list[AuditFinding]:
     text = (
         "runs although server {0} is released, so its CPUs and memory are not counted. After a restore, run"
-        " `jetbridge adopt`. Otherwise run: openstack server stop {0}"
+        " `jetbridge adopt`. Otherwise run: jetbridge stop {0}"
     )
     return [
         AuditFinding("domains", info.name, text.format(info.uuid))

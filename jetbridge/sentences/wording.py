@@ -210,7 +210,7 @@ REMEDIES = {
     "wait": Remedy("It starts by itself."),
     "cancel": Remedy("You can leave the queue.", "jetbridge queue --cancel {server:argument}"),
     "free_own": Remedy(
-        "Your project's stopped server {holder} is in the way, and you can release it.",
+        "Your project's stopped server {holder}[, which belongs to {owner},] is in the way, and you can release it.",
         "jetbridge release {holder:argument}",
     ),
     "start": Remedy("You can start it again.", "jetbridge start {server:argument}"),

@@ -34,6 +34,8 @@ class ServerExplanation(GuestState):
 
     server: str
     name: str
+    user: str
+    """The owner's name."""
     vm_state: str
     host: str | None
     sentence: SentenceView | None

@@ -41,7 +41,7 @@ def test_a_stopped_server_is_released_and_starts_without_its_gpu_while_that_is_b
     check_layout(page, "released")
     other = boot_as(cloud, "outsider", "theirs")
     page.reload()
-    expect(page.locator(".notice", has_text="is in use")).to_contain_text("Server theirs is using")
+    expect(page.locator(".notice", has_text="is in use")).to_contain_text("Server theirs of outsider is using")
     expect(button(page, "Start")).to_have_count(0)
     check_layout(page, "start-withheld")
     act(page, "Start without GPUs", "Active without GPUs")

@@ -113,7 +113,7 @@ def test_stopping_a_server_is_not_advised_if_its_gpu_would_go_to_the_queue(machi
     refusal = machine.ask(server, "os-start").text
     assert holder not in refusal
     assert "--queue" in refusal
-    assert f"openstack server stop {holder}" in machine.command("explain", waiter, user="admin")
+    assert "of ana is using such resources: ask its owner" in machine.command("explain", waiter, user="admin")
 
 
 def test_nothing_is_advised_for_a_flavor_that_fits_no_host(machine):

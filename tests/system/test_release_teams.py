@@ -92,15 +92,18 @@ def test_a_time_limit_releases_instead_of_shelving_and_a_start_begins_a_new_peri
     assert cloud.sql("SELECT started_at FROM time_limits WHERE instance_uuid = :id", id=server) > [first]
 
 
-def test_a_refusal_offers_the_commands_that_free_a_colleagues_device(teams):
+def test_a_refusal_names_a_colleague_and_no_command_that_stops_their_server(teams):
     server, holder = boot_and_release(teams), teams.boot("gpu", "ali", name="theirs")["id"]
-    assert (
-        f"Server theirs is using such resources: free them with `openstack server stop {holder}` and then"
-        in refusal(teams, server)
-    )
+    for user in ("ana", "admin"):
+        text = refusal(teams, server, user=user)
+        assert "Server theirs of ali is using such resources: ask its owner to free them" in text
+        assert holder not in text
+    assert f"free them with `openstack server stop {holder}` and then" in refusal(teams, server, user="ali")
     act_and_wait(teams, holder, "os-stop")
     text = refusal(teams, server)
-    assert "Server theirs is stopped and still holds" in text
+    assert "Server theirs of ali is stopped and still holds" in text
+    assert (f"jetbridge release {holder}" in text, "server shelve" in text) == (True, False)
+    text = refusal(teams, server, user="ali")
     assert [each in text for each in (f"jetbridge release {holder}", f"server shelve {holder}", "wait")] == [True] * 3
     act(teams, holder, "lock", {}, "admin").raise_for_status()
     assert holder not in refusal(teams, server), "a member may not release a locked server"

@@ -52,7 +52,7 @@ def test_start_says_how_to_get_in_and_when_the_turn_ends(site):
 def test_a_member_is_told_before_waiting_for_their_own_server(site):
     stopped(site)
     site.launch("other")
-    holder = "the Tesla T4 is used by other (ana). `jetbridge stop NAME`"
+    holder = "the Tesla T4 is used by other (ana). `jetbridge stop other` gives yours back"
     assert holder in site.type("launch", "third", "--queue", "0", code=1).err
     assert holder in site.type("start", "mine", answers="n\n", code=1).err
 

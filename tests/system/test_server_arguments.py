@@ -88,7 +88,8 @@ def enter(site, capsys, monkeypatch, tmp_path):
     monkeypatch.setenv("JETBRIDGE_URL", site.cloud.url)
     monkeypatch.setenv("JETBRIDGE_PASSWORD", "secret")
 
-    def enter(command, key, user="admin", answer="\n"):
+    def enter(command, key, user="admin", answer="\n", piped=False):
+        monkeypatch.setattr(sys.stdout, "isatty", lambda: answer is not None and not piped)
         monkeypatch.setenv("JETBRIDGE_USER", user)
         monkeypatch.setattr(sys, "stdin", io.StringIO() if answer is None else Terminal(answer))
         code = run(command.format(key).split())
@@ -141,12 +142,18 @@ def test_a_member_cannot_tell_another_projects_server_from_none(site, enter, com
         assert (code, text.replace(key, unknown)) == enter(command, unknown, "bo")
 
 
-def test_a_yes_a_script_or_an_id_changes_another_projects_server(site, enter):
-    for key, answer in (("train", "y\n"), ("train", None), (site.train, "")):
+def test_a_yes_or_a_script_changes_another_projects_server(site, enter):
+    for key, answer in (
+        ("train", "y\n"),
+        ("train", None),
+        (site.train, "y\n"),
+        (site.train, None),
+        ("train --yes", ""),
+    ):
         before = disk_gb(site, site.train)
         code, text = enter("grow-disk {} +1", key, answer=answer)
         assert code == 0, text
-        assert (OWNER in text) == (key == "train")
+        assert OWNER in text
         assert disk_gb(site, site.train) == before + 1
 
 
@@ -157,8 +164,30 @@ def test_the_owner_is_named_apart_from_the_json(site, capsys, monkeypatch):
     assert OWNER in output.err
 
 
-def test_a_colleagues_server_needs_no_question(enter):
-    code, text = enter("upgrade-hardware {}", "train", "ali")
+@pytest.mark.parametrize("command", [*CHANGING, "stop {}", "delete {}"])
+def test_a_colleague_or_an_admin_with_the_id_is_asked_first(site, enter, command):
+    before = actions(site, site.train)
+    for user, key in (("ali", "train"), ("admin", site.train)):
+        code, text = enter(command, key, user)
+        assert (code, OWNER in text, QUESTION in text) == (1, True, True), text
+    assert actions(site, site.train) == before
+
+
+def test_yes_skips_the_question_of_every_command(site, enter):
+    failed = site.boot(site.gpu, "ana", name="failed")["id"]
+    for command in [*CHANGING, "stop {}", "delete {}"]:
+        _, text = enter(command, "failed --yes", "ali")
+        assert (OWNER in text, QUESTION in text) == (True, False), (command, text)
+    site.cloud.wait_gone(failed)
+
+
+def test_a_script_that_captures_the_output_is_not_asked(enter):
+    code, text = enter("stop {}", "train", "ali", piped=True)
+    assert (code, OWNER in text, QUESTION in text) == (0, True, False), text
+
+
+def test_the_own_server_needs_no_question(enter):
+    code, text = enter("upgrade-hardware {}", "train", "ana")
     assert code == 0, text
     assert OWNER not in text
 
@@ -183,7 +212,7 @@ def test_equal_names_need_an_id(site, enter):
         assert f"{anas}  twin of {OWNER}" in text, command
         assert f"{bos}  twin of bo" in text, command
         code, text = enter(command, "twin", "ana")
-        choices = rf"  {anas}  created by ana at \d.*\n  {alis}  created by ali at \d.*\n"
+        choices = rf"  {anas}  of ana, created at \d.*\n  {alis}  of ali, created at \d.*\n"
         assert code == 1, command
         assert re.fullmatch(f"error: 2 servers are named 'twin': use one of the ids\n{choices}", text), command
     assert enter("stop {}", "twin", "bo")[0] == 0
@@ -232,3 +261,21 @@ def test_advice_about_another_projects_server_gives_its_id(site, enter):
     assert "`jetbridge stop holder`" in enter("release {}", "holder", "bo")[1]
     assert f"`jetbridge start {site.train}" in enter("start {} --queue 0", "train", answer=None)[1]
     assert f"`jetbridge start {site.train}`" in enter("change-flavor {} gpu.GPU", "train", answer=None)[1]
+
+
+def test_start_advises_ssh_only_within_the_project(site, enter):
+    uuid = site.run(site.plain, "ana", name="shell")
+    for user in ("ana", "ali", "admin"):
+        assert enter("stop {}", uuid, "ana")[0] == 0
+        code, text = enter("start {} --yes", uuid, user)
+        assert (code, "jetbridge ssh" in text) == (0, user != "admin"), text
+
+
+def test_tables_show_owners_on_a_terminal_and_keep_their_columns_in_a_pipe(site, enter, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "250")
+    assert enter("deadline {} --limit 2d --yes", "holder")[0] == 0
+    for command in ("deadline", "devices", "hosts drain {} --dry-run"):
+        host = site.view("holder", "admin")["host"]
+        assert re.search(r"(?s)OWNER.* bo ", enter(command, host)[1]), command
+        assert "OWNER" not in enter(command, host, piped=True)[1], command
+    assert "owner: ana" in enter("explain {}", "train", "ali")[1]

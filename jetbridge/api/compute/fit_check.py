@@ -77,7 +77,7 @@ class Misfit:
                 without_gpus=self.action.without_gpus,
             )
         if sentence.family == "busy" and self.advice.holder:
-            sentence = sentence.with_fields(remedy="free_own", holder=self.advice.holder)
+            sentence = sentence.with_fields(remedy="free_own", holder=self.advice.holder, owner=self.advice.owner)
         return sentence
 
     def _commands_to_move(self) -> str:
@@ -120,7 +120,8 @@ def require_fit(call: Call, server: Server, action: Action, spec: RequestSpec, *
     with call.services.database.read() as conn:
         verdict = hide_admin_commands(context, redact_hosts(hidden_hosts(conn, context, [refusal]), refusal))
     excluded, how_to_wait = _excluded_hosts(server, action), _how_to_wait(server, action, spec)
-    told = advice(call.services, context, spec, reply["rules"], excluded=excluded, how_to_wait=how_to_wait)
+    user_name = call.authenticator.user_name
+    told = advice(call.services, context, spec, reply["rules"], user_name, excluded=excluded, how_to_wait=how_to_wait)
     (shortage,) = shortages.find(call.services, context, [spec], excluded)
     shortage = (shortage or shortages.NO_ROOM).with_fields(server=name_in_commands(server, context.project))
     confined_by_quota = action.needs.quota is Quota.SECOND_HOST_OR_STAY and spec.force_host is not None

@@ -120,7 +120,10 @@ def related_data(call: Call, conn: Connection, servers: Sequence[Server]) -> Rel
 
 def advised(call: Call, server: Server, related: RelatedData) -> RelatedData:
     """Add the advice to the fault of a single server, after the transaction. A list would ask the scheduler for each."""
-    faults = {uuid: with_advice(call.services, call.context, server, each) for uuid, each in related.faults.items()}
+    faults = {
+        uuid: with_advice(call.services, call.context, server, each, call.authenticator.user_name)
+        for uuid, each in related.faults.items()
+    }
     return replace(related, faults=faults)
 
 

@@ -56,7 +56,9 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
         steps_taken = operations.steps_in_progress(conn) if may_copy else ()
         loads, guests = summaries(conn, found), guest_states(conn, context, found)
     if len(failed) == 1:  # a list would ask the scheduler for each failed server
-        reasons = {uuid: with_advice(services, context, failed[0], fault) for uuid, fault in reasons.items()}
+        reasons = {
+            uuid: with_advice(services, context, failed[0], fault, names.user) for uuid, fault in reasons.items()
+        }
     sentences = server_sentences.of_servers(services, context, found)
     copies = {uuid: _COPY_STATES[step] for uuid, step in steps_taken if step in _COPY_STATES}
     shows_host = policy.allowed(context, SHOW_HOST)
@@ -150,7 +152,7 @@ def xml(services: ServicesOf, key: str, context: ContextOf) -> ServerXml:
 
 
 @router.get("/{key}/verdicts", dependencies=[needs("jetbridge:servers:explain")], **returns(ServerExplanation))
-def explanations(services: ServicesOf, key: str, context: ContextOf) -> ServerExplanation:
+def explanations(services: ServicesOf, key: str, context: ContextOf, names: NamesOf) -> ServerExplanation:
     """Show the ``verdicts`` of the filters for each attempt to schedule a server, with its ``fault`` and ``warnings``.
 
     ``sentence``, ``gpu_state`` and ``guest_warnings`` are as in the server's view.
@@ -169,16 +171,20 @@ def explanations(services: ServicesOf, key: str, context: ContextOf) -> ServerEx
         queued = queue.request(conn, server.uuid) if entry and entry.since and entry.parked else None
         note = confinement(conn, server, services.settings) if server.is_released and not server.deleted else None
         guest = guest_states(conn, context, [server])[server.uuid]
-    fault = with_advice(services, context, server, fault) if fault else None
+    fault = with_advice(services, context, server, fault, names.user) if fault else None
     sentence = server_sentences.of_servers(services, context, [server]).get(server.uuid)
     waits = []
     if queued is not None:
-        waits = ["it waits for devices: see `jetbridge queue`", advice_while_waiting(services, context, *queued)]
+        waits = [
+            "it waits for devices: see `jetbridge queue`",
+            advice_while_waiting(services, context, *queued, names.user),
+        ]
     return {
         "server": server.uuid,
         "name": server.display_name,
         "vm_state": server.vm_state.value,
         "host": server.host if policy.allowed(context, SHOW_HOST) else None,
+        "user": names.user(server.user_id),
         "sentence": sentence.view() if sentence else None,
         "fault": fault.whole_message if fault else None,
         "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,

@@ -9,7 +9,8 @@ import typer
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.own_servers import Others, resolve
+from jetbridge.cli.shared.own_servers import Others, Yes, resolve
+from jetbridge.cli.shared.owner_column import print_with_owners
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import some
 
@@ -77,6 +78,7 @@ def replace(
     service: Service,
     server: Annotated[str, typer.Argument(help="The server's id or name.", autocompletion=completion.servers)],
     as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """Exchange a stopped server's bad devices for healthy ones of the same model and host.
 
@@ -90,7 +92,7 @@ def replace(
     from jetbridge.cli.shared.output import print_json, print_table
 
     client = service.connect()
-    result = client.devices.replace(resolve(client, server, Others.CHANGE).id)
+    result = client.devices.replace(resolve(client, server, Others.CHANGE, yes=yes).id)
     if as_json:
         print_json(result)
         return
@@ -139,15 +141,17 @@ def partitions(service: Service, host: Host = None, as_json: Json = False) -> No
 
       jetbridge devices partitions --host hgx1
     """
-    from jetbridge.cli.shared.output import print_json, print_table
+    from jetbridge.cli.shared.output import print_json
 
-    found = service.connect().devices.partitions(host)
+    client = service.connect()
+    found = client.devices.partitions(host)
     if as_json:
         print_json(found)
         return
     rows = [(each["host"], each["id"], each["state"], each["instance_uuid"], " ".join(each["gpus"])) for each in found]
     empty = "There are no partitions. See [pci]fabric_manager_command and `jetbridge devices health`."
-    print_table(("HOST", "ID", "STATE", "SERVER", "GPUS"), rows, empty=empty)
+    holders = [each["instance_uuid"] for each in found]
+    print_with_owners(client, ("HOST", "ID", "STATE", "SERVER", "GPUS"), rows, holders, empty=empty)
 
 
 COMMANDS = (disable, enable, replace, health, partitions)

@@ -12,6 +12,7 @@ from jetbridge.cli.admin.device_upkeep import Host as Host
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.options import Json, runs_subcommand
 from jetbridge.cli.shared.own_servers import Others, resolve
+from jetbridge.cli.shared.owner_column import print_with_owners
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import local_time
 
@@ -61,7 +62,7 @@ def listing(
     """
     if runs_subcommand(context):
         return
-    from jetbridge.cli.shared.output import print_json, print_table
+    from jetbridge.cli.shared.output import print_json
 
     client = service.connect()
     server_id = None if server is None else resolve(client, server, Others.READ).id
@@ -84,7 +85,8 @@ def listing(
         )
         for each in found
     ]
-    print_table(columns, rows, empty=_empty_message(host or status or server))
+    holders = [each["instance_uuid"] for each in found]
+    print_with_owners(client, columns, rows, holders, empty=_empty_message(host or status or server))
     for each in found:
         note = deleted_note(each) or cleaning_note(each) or health_note(each)
         if note:

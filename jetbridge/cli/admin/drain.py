@@ -16,6 +16,7 @@ from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
+from jetbridge.cli.shared.owner_column import print_with_owners
 from jetbridge.cli.shared.progress import POLL_SECONDS, progress_bar
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.api import Client
@@ -71,9 +72,9 @@ def drain(
         )
     client = service.connect()
     if status:
-        _print_drain(host, client.drains.latest(host), as_json)
+        _print_drain(client, host, client.drains.latest(host), as_json)
     elif cancel:
-        _print_drain(host, client.drains.cancel(host), as_json)
+        _print_drain(client, host, client.drains.cancel(host), as_json)
     elif dry_run:
         _dry_run(client, host, as_json)
     else:
@@ -87,7 +88,7 @@ def _dry_run(client: Client, host: str, as_json: bool) -> None:
     if as_json:
         print_json({**plan, "dry_run": True, "remaining": servers, "remaining_volumes": volumes})
     else:
-        _print_plan(plan)
+        _print_plan(client, plan)
     if servers or volumes:
         raise CliError(f"{_count(servers, volumes)} cannot leave {host}. {REPEAT}", FAILURE)
 
@@ -105,7 +106,7 @@ def _run(client: Client, host: str, reason: str | None, *, yes: bool, no_wait: b
             note(f"{host} is disabled. To undo: openstack compute service set --enable {host} nova-compute")
     with _cancel_on_interrupt(client, host):
         if no_wait:
-            _print_drain(host, drain, as_json)
+            _print_drain(client, host, drain, as_json)
             return
         drain = _watch(client, host, drain)
     _report_end(client, host, drain, as_json)
@@ -115,7 +116,7 @@ def _confirmed_moves(client: Client, host: str, *, yes: bool, as_json: bool) -> 
     """Show the plan, and ask on a terminal. Return each server's destination, so that no other server is restarted."""
     plan = client.drains.plan(host)
     if not as_json:
-        _print_plan(plan)
+        _print_plan(client, plan)
     if sys.stdin.isatty() and not yes:
         restarts = counted(sum(server["restarts"] for server in plan["servers"]), "server")
         typer.confirm(f"Disable {host} and restart {restarts}?", abort=True, err=True)
@@ -209,7 +210,7 @@ def _outcome(server: ServerMove | VolumeMove) -> str:
     return f"{state}: {cell(server['reason'])}" if server["reason"] else state
 
 
-def _print_drain(host: str, drain: DrainView | None, as_json: bool) -> None:
+def _print_drain(client: Client, host: str, drain: DrainView | None, as_json: bool) -> None:
     if drain is None:
         raise CliError(f"no drain of {host} is recorded", NOT_FOUND)
     if as_json:
@@ -221,15 +222,17 @@ def _print_drain(host: str, drain: DrainView | None, as_json: bool) -> None:
         state = "was cancelled" if drain["cancelled"] else "has ended"
     print(f"the drain of {host} {state}")
     rows = [(server["name"], server["destination"], _outcome(server)) for server in drain["servers"]]
-    print_table(("SERVER", "DESTINATION", "STATE"), rows, empty=f"{host} had no servers")
+    ids = [server["id"] for server in drain["servers"]]
+    print_with_owners(client, ("SERVER", "DESTINATION", "STATE"), rows, ids, empty=f"{host} had no servers")
     if rows := [(each["name"], each["destination"], _outcome(each)) for each in drain["volumes"]]:
         print()
         print_table(("VOLUME", "DESTINATION", "STATE"), rows, empty="")
 
 
-def _print_plan(plan: DrainPlan) -> None:
+def _print_plan(client: Client, plan: DrainPlan) -> None:
     rows = [(server["name"], server["status"], server["flavor"], _planned_action(server)) for server in plan["servers"]]
-    print_table(("SERVER", "STATUS", "FLAVOR", "PLAN"), rows, empty=f"{plan['host']} has no servers")
+    ids = [server["id"] for server in plan["servers"]]
+    print_with_owners(client, ("SERVER", "STATUS", "FLAVOR", "PLAN"), rows, ids, empty=f"{plan['host']} has no servers")
     if plan["volumes"]:
         print()
         print_table(("VOLUME", "KIND", "SIZE", "PLAN"), [_volume_row(each) for each in plan["volumes"]], empty="")

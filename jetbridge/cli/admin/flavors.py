@@ -9,6 +9,7 @@ import typer
 from jetbridge.cli.shared.flavors import find_flavor
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table
+from jetbridge.cli.shared.owner_column import print_with_owners
 from jetbridge.cli.shared.prompts import confirm
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.api import Client
@@ -99,7 +100,7 @@ def rules(
     if values or existing:
         change = client.flavors.set_rules(name, values, existing=existing, dry_run=True)
         if existing and not as_json:
-            _print_servers(change["servers"])
+            _print_servers(client, change["servers"])
         if not dry_run:
             if change["servers"]:
                 confirm(yes, "nothing was changed", "Give these servers the rules from their next start?")
@@ -128,7 +129,7 @@ def _present_rules(client: Client, name: str) -> FlavorRules:
     return {"flavor": found, "rules": values_in(client.flavors.extra_specs(found["id"]))}
 
 
-def _print_servers(servers: list[ServerRules]) -> None:
+def _print_servers(client: Client, servers: list[ServerRules]) -> None:
     endings = {
         "released": "shut down and released; it keeps its disks",
         "shelved": "shut down and shelved; its disk is copied",
@@ -144,9 +145,8 @@ def _print_servers(servers: list[ServerRules]) -> None:
         )
         for one in servers
     ]
-    print_table(
-        ("SERVER", "PROJECT", "TIME LIMIT", "IDLE LIMIT", "AT ITS DEADLINE"), rows, empty="the flavor has no servers"
-    )
+    columns = ("SERVER", "PROJECT", "TIME LIMIT", "IDLE LIMIT", "AT ITS DEADLINE")
+    print_with_owners(client, columns, rows, [one["id"] for one in servers], empty="the flavor has no servers")
     for one in servers:
         for text in one["notes"]:
             note(f"server {cell(one['name'])}: {text}")

@@ -6,6 +6,7 @@ import typer
 
 from jetbridge.cli.admin.devices import Host, deleted_note, shown_server
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.owner_column import print_with_owners
 from jetbridge.cli.shared.service import Service, with_service
 
 vgpu = typer.Typer(no_args_is_help=True, help="List vGPU types, and vGPUs with their servers.")
@@ -64,9 +65,10 @@ def list_vgpus(service: Service, host: Host = None, as_json: Json = False) -> No
 
       jetbridge vgpu list --json | jq -r '.[] | select(.owner == "foreign") | .uuid'
     """
-    from jetbridge.cli.shared.output import print_json, print_table
+    from jetbridge.cli.shared.output import print_json
 
-    found = service.connect().vgpus.list(host)
+    client = service.connect()
+    found = client.vgpus.list(host)
     if as_json:
         print_json(found)
         return
@@ -82,7 +84,8 @@ def list_vgpus(service: Service, host: Host = None, as_json: Json = False) -> No
         )
         for each in found
     ]
-    print_table(columns, rows, empty="there are no vGPUs" if host is None else f"there are no vGPUs on {host}")
+    empty = "there are no vGPUs" if host is None else f"there are no vGPUs on {host}"
+    print_with_owners(client, columns, rows, [each["instance_uuid"] for each in found], empty=empty)
     for each in found:
         note = deleted_note(each)
         if note:

@@ -10,7 +10,7 @@ from jetbridge.cli.member.launch_choices import Choices, Gpu
 from jetbridge.cli.shared import own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.own_servers import Others, Server, resolve
+from jetbridge.cli.shared.own_servers import Others, Server, Yes, resolve
 from jetbridge.cli.shared.service import Service, with_service
 
 
@@ -26,6 +26,7 @@ def change_flavor(
     ] = None,
     as_json: Json = False,
     gpu: Gpu = None,
+    yes: Yes = False,
 ) -> None:
     """Change the GPUs of a stopped server.
 
@@ -48,7 +49,7 @@ def change_flavor(
     if gpu is None and flavor is None:
         raise CliError("name the new GPUs, as in --gpu A100:2. `jetbridge capacity` lists them", USAGE)
     client = service.connect()
-    uuid, argument = resolve(client, server, Others.CHANGE)
+    uuid, argument = resolve(client, server, Others.CHANGE, yes=yes)
     if gpu is None:
         new, size = find_flavor(client, str(flavor), exit_code=1), ""
     else:

@@ -8,7 +8,8 @@ import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.own_servers import Others, command_for, resolve
+from jetbridge.cli.shared.own_servers import Others, Yes, command_for, resolve
+from jetbridge.cli.shared.owner_column import print_with_owners
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import local_time, table_time
 
@@ -23,6 +24,7 @@ def deadline(
         typer.Option(help="For admins: give the server its own limit, such as 8h, from now. none removes it."),
     ] = None,
     as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """Show or extend the time until a server is stopped.
 
@@ -40,7 +42,7 @@ def deadline(
 
       jetbridge deadline train --limit 2d
     """
-    from jetbridge.cli.shared.output import note, print_json, print_table
+    from jetbridge.cli.shared.output import note, print_json
     from jetbridge.model.time_limit import format_duration
 
     if extend is not None and not server:
@@ -49,7 +51,9 @@ def deadline(
         raise CliError("--limit needs a server and no --extend, as in `jetbridge deadline train --limit 2d`", USAGE)
     client = service.connect()
     if server:
-        uuid, argument = resolve(client, server, Others.READ if limit is None and extend is None else Others.CHANGE)
+        uuid, argument = resolve(
+            client, server, Others.READ if limit is None and extend is None else Others.CHANGE, yes=yes
+        )
         if limit is not None:
             found = [client.servers.set_time_limit(uuid, None if limit.strip().lower() == "none" else limit)]
         elif extend is not None:
@@ -73,7 +77,8 @@ def deadline(
         if one["deadline"]
     ]
     empty = f"no time limit is running for server {server}" if server else "no server has a running time limit"
-    print_table(("SERVER", "DEADLINE", "LEFT", "EXTENDABLE UNTIL", "ID"), rows, empty=empty)
+    columns = ("SERVER", "DEADLINE", "LEFT", "EXTENDABLE UNTIL", "ID")
+    print_with_owners(client, columns, rows, [row[-1] for row in rows], empty=empty)
     for one in found:
         if server and one["deadline"] and one["latest"] == one["deadline"]:
             again = command_for("start", argument)

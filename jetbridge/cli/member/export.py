@@ -174,10 +174,12 @@ def send_import(
 
 
 @contextmanager
-def _download_export(client: Client, server: str, volumes: bool) -> Iterator[tuple[int, Iterator[bytes]]]:
+def _download_export(
+    client: Client, server: str, volumes: bool, yes: own_servers.Yes = False
+) -> Iterator[tuple[int, Iterator[bytes]]]:
     """Yield the size and data of a server's export. At the end, wait until the server accepts other actions."""
     with redirect_stdout(sys.stderr):  # standard output may be the archive, and a question must not write to it
-        shown = own_servers.find(client, server, own_servers.Others.CHANGE)
+        shown = own_servers.find(client, server, own_servers.Others.CHANGE, yes=yes)
     uuid = shown["id"]
     if shown["vm_state"] in _WITHOUT_OPERATION or shown["task_state"] == "powering-on":
         client.seconds = _COPY_SECONDS

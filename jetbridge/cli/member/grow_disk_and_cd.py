@@ -10,7 +10,7 @@ import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.own_servers import Others, Server, resolve
+from jetbridge.cli.shared.own_servers import Others, Server, Yes, resolve
 from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
@@ -29,6 +29,7 @@ def grow_disk(
     server: Server,
     size: Annotated[str, typer.Argument(help="The new size in GiB, or +N for N GiB more.", show_default=False)],
     as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """Enlarge a server's root disk, also while it runs.
 
@@ -46,7 +47,7 @@ def grow_disk(
     if (match := _SIZE.fullmatch(size.strip())) is None:
         raise CliError(f"invalid size {size!r}: give a whole number of GiB, such as 200, 2T or +50", USAGE)
     client = service.connect()
-    uuid = resolve(client, server, Others.CHANGE).id
+    uuid = resolve(client, server, Others.CHANGE, yes=yes).id
     size_gb = int(match[2]) * (1024 if match[3] in ("T", "t") else 1)
     size_gb += client.servers.root_disk(uuid)["size_gb"] if match[1] else 0
     result = client.servers.grow_disk(uuid, size_gb)
@@ -84,6 +85,7 @@ def insert(
     image: Annotated[str, typer.Argument(help="Name or id of an ISO image.", show_default=False)],
     drive: Annotated[int | None, typer.Option(help="1 or 2, whose CD it replaces. Default: an empty one.")] = None,
     as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """Put an ISO image into a CD drive, also while the server runs.
 
@@ -101,7 +103,7 @@ def insert(
 
     client = service.connect()
     image_id = client.images.id_of(image)
-    uuid = resolve(client, server, Others.CHANGE).id
+    uuid = resolve(client, server, Others.CHANGE, yes=yes).id
     with progress_bar(f"copying {cell(image)} to the server's host"):
         result = _finished(client, uuid, client.servers.insert_cd(uuid, image_id, drive))
     _print(result, as_json)
@@ -116,6 +118,7 @@ def eject(
     server: Server,
     drive: Annotated[int | None, typer.Option(help="1 or 2. Default: both.")] = None,
     as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """Take the CDs out of a server, even if its guest has locked them.
 
@@ -129,7 +132,7 @@ def eject(
     """
 
     client = service.connect()
-    uuid = resolve(client, server, Others.CHANGE).id
+    uuid = resolve(client, server, Others.CHANGE, yes=yes).id
     result = client.servers.eject_cd(uuid, drive)
     _print(_finished(client, uuid, result), as_json)
 

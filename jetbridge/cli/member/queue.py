@@ -7,7 +7,7 @@ from typing import Annotated
 import typer
 
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.own_servers import Others, resolve
+from jetbridge.cli.shared.own_servers import Others, Yes, resolve
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import table_time
 
@@ -21,6 +21,7 @@ def queue(
         str | None, typer.Option(metavar="SERVER", help="Cancel this server's request. Name or id.")
     ] = None,
     as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """List the requests that wait for a GPU, or cancel one.
 
@@ -44,7 +45,7 @@ def queue(
 
     client = service.connect()
     if cancel is not None:
-        client.queue.cancel(resolve(client, cancel, Others.CHANGE).id)
+        client.queue.cancel(resolve(client, cancel, Others.CHANGE, yes=yes).id)
         if as_json:
             print_json({"cancelled": cancel})
         else:

@@ -12,7 +12,7 @@ from jetbridge.cli.member.ssh_keys import KeyFile, KeyName, read_public_key
 from jetbridge.cli.member.start_stop import NoWait, run_action
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.own_servers import Others, Server, find, resolve
+from jetbridge.cli.shared.own_servers import Others, Server, Yes, find, resolve
 from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
@@ -36,6 +36,7 @@ def rescue(
     set_password: SetPassword = False,
     no_wait: NoWait = False,
     as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """Boot a fresh system beside a server's disks, to repair them.
 
@@ -55,12 +56,14 @@ def rescue(
         body["rescue_image_ref"] = client.images.id_of(image)
     result = "runs a rescue system, which has its disks. `jetbridge unrescue` boots the server again"
     patience = "The guest shuts down, and the rescue system boots. Ctrl-C does not cancel that."
-    uuid = resolve(client, server, Others.CHANGE).id
+    uuid = resolve(client, server, Others.CHANGE, yes=yes).id
     run_action(client, uuid, {"rescue": body}, result, wait=not no_wait, as_json=as_json, patience=patience)
 
 
 @with_service
-def unrescue(service: Service, server: Server, no_wait: NoWait = False, as_json: Json = False) -> None:
+def unrescue(
+    service: Service, server: Server, no_wait: NoWait = False, as_json: Json = False, yes: Yes = False
+) -> None:
     """Shut the rescue system down, delete its disk, and boot the server.
 
     [bold]Examples[/bold]
@@ -69,7 +72,7 @@ def unrescue(service: Service, server: Server, no_wait: NoWait = False, as_json:
     """
 
     client, patience = service.connect(), "The rescue system shuts down."
-    uuid = resolve(client, server, Others.CHANGE).id
+    uuid = resolve(client, server, Others.CHANGE, yes=yes).id
     run_action(client, uuid, {"unrescue": None}, "runs", wait=not no_wait, as_json=as_json, patience=patience)
 
 
@@ -87,6 +90,7 @@ def rekey(
         bool, typer.Option("--reboot", help="Reboot or start the server now, and wait for the guest to confirm.")
     ] = False,
     as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """Give a server a new SSH key or password.
 
@@ -108,7 +112,7 @@ def rekey(
         raise CliError("--replace needs the new key: add --key-file or --key-name", USAGE)
     body = _login(key_name, key_file, set_password)
     client = service.connect()
-    found = find(client, server, Others.CHANGE if body or reboot else Others.READ)
+    found = find(client, server, Others.CHANGE if body or reboot else Others.READ, yes=yes)
     if body:
         client.servers.action(found["id"], {"jetbridge:rekey": {**body, "replace": replace}})
         found = client.servers.show(found["id"])

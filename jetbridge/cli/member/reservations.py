@@ -11,6 +11,7 @@ import typer
 from jetbridge.cli.shared import own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.owner_column import with_owners
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import local_time, table_time, with_local_times
 from jetbridge.cli.shared.typed_times import TIME_HELP, with_zone
@@ -39,6 +40,7 @@ def create(
     ] = None,
     name: Annotated[str | None, typer.Option(help="A name for the reservation.")] = None,
     as_json: Json = False,
+    yes: own_servers.Yes = False,
 ) -> None:
     """Reserve the GPUs, CPUs and memory of some servers.
 
@@ -61,7 +63,7 @@ def create(
     start = _start(start)
     client = service.connect()
     if server is not None:
-        server = own_servers.resolve(client, server, own_servers.Others.CHANGE).id
+        server = own_servers.resolve(client, server, own_servers.Others.CHANGE, yes=yes).id
     created = client.reservations.create(
         flavor=flavor, server=server, count=count, start=start, duration=duration, name=name
     )
@@ -132,6 +134,7 @@ def change(
     duration: Annotated[str | None, typer.Option(help="The whole length, from its start.")] = None,
     end: Annotated[str | None, typer.Option(help=f"A time {TIME_HELP}")] = None,
     as_json: Json = False,
+    yes: own_servers.Yes = False,
 ) -> None:
     """Extend or shorten a reservation.
 
@@ -152,7 +155,10 @@ def change(
         by = _delta("--extend", extend)
     elif shorten is not None:
         by = -_delta("--shorten", shorten)
-    reservations = service.connect().reservations
+    client = service.connect()
+    reservations = client.reservations
+    if extend is None:  # its servers may stop sooner
+        own_servers.require_consent(client, [each["id"] for each in reservations.show(key)["servers"]], yes=yes)
 
     def earliest_end() -> datetime:
         return max(datetime.fromisoformat(reservations.show(key)["start"]), datetime.now(UTC))
@@ -184,7 +190,7 @@ def delete(
 
     client = service.connect()
     found = client.reservations.show(key)
-    names = ", ".join(each["name"] for each in found["servers"])
+    names = with_owners(client, {each["id"]: each["name"] for each in found["servers"]})
     if names and not yes:
         raise CliError(f"cancelling reservation {key} stops its servers ({names}): add --yes to confirm", USAGE)
     client.reservations.delete(found["id"])

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from jetbridge.cli.member.raw_terminal import raw_terminal
 from jetbridge.cli.shared.failures import UNREACHABLE, CliError
-from jetbridge.cli.shared.own_servers import Others, Server, resolve
+from jetbridge.cli.shared.own_servers import Others, Server, Yes, resolve
 from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
@@ -25,7 +25,7 @@ QUIET_SECONDS = 2.0
 
 
 @with_service
-def console(service: Service, server: Server) -> None:
+def console(service: Service, server: Server, yes: Yes = False) -> None:
     """Open a server's serial console. Ctrl-] closes it.
 
     A new session replaces the previous one. With piped input, the command
@@ -42,7 +42,7 @@ def console(service: Service, server: Server) -> None:
     from jetbridge.client.proxies import proxy_for
 
     client = service.connect()
-    address = client.servers.serial_console_url(resolve(client, server, Others.CHANGE).id)
+    address = client.servers.serial_console_url(resolve(client, server, Others.CHANGE, yes=yes).id)
     try:
         with open_socket(
             address, ssl=_tls(client, address), proxy=proxy_for(address), open_timeout=client.seconds

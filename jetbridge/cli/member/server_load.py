@@ -12,7 +12,7 @@ import typer
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.own_servers import Others, resolve
+from jetbridge.cli.shared.own_servers import Others, Yes, resolve
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import local_time
 
@@ -39,6 +39,7 @@ def load(
         bool, typer.Option("--reporter", help="Print the program that reports from the guest.")
     ] = False,
     as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """Show a server's GPU, CPU, disk and network load, or postpone its release for being idle.
 
@@ -64,7 +65,7 @@ def load(
     client = service.connect()
     found: ServerLoad
     if postpone is not None:
-        found = client.servers.postpone_idle_release(resolve(client, server, Others.CHANGE).id, postpone)
+        found = client.servers.postpone_idle_release(resolve(client, server, Others.CHANGE, yes=yes).id, postpone)
     else:
         found = history = client.servers.load(resolve(client, server, Others.READ).id, period)
         if not as_json:

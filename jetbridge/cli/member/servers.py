@@ -179,6 +179,8 @@ def explanation(result: ServerExplanation) -> Sequence[tuple[str, str]]:
     lines.append((f"{result['name']} ({result['server']}): {result['vm_state']}{place}", "bold"))
     if result["fault"]:
         lines.append((f"fault: {result['details'] or result['fault']}", "red"))  # the details are the whole message
+    if owner := result.get("user"):
+        lines.append((f"owner: {cell(owner)}", ""))
     lines += guest_state.explanation_lines(result)
     lines += [(f"warning: {text}", "yellow") for text in result["warnings"]]
     attempt = None

@@ -8,7 +8,7 @@ import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.own_servers import Others, resolve
+from jetbridge.cli.shared.own_servers import Others, Yes, resolve
 from jetbridge.cli.shared.service import Service, with_service
 
 if TYPE_CHECKING:
@@ -22,6 +22,7 @@ def shares(
     add: Annotated[list[str] | None, typer.Option(help="Give the server this share at its next start.")] = None,
     remove: Annotated[list[str] | None, typer.Option(help="Take this share from the server at its next start.")] = None,
     as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """List the dataset shares that your project may use, or list and change a server's.
 
@@ -40,7 +41,7 @@ def shares(
         raise CliError("--add and --remove need a server, as in `jetbridge shares SERVER --add NAME`", USAGE)
     client = service.connect()
     if server:
-        uuid = resolve(client, server, Others.CHANGE if add or remove else Others.READ).id
+        uuid = resolve(client, server, Others.CHANGE if add or remove else Others.READ, yes=yes).id
         for name in remove or ():
             client.shares.remove(uuid, name)
         for name in add or ():

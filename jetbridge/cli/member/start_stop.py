@@ -12,7 +12,7 @@ from jetbridge.cli.shared import own_servers, watch
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
-from jetbridge.cli.shared.own_servers import Others, Server, resolve
+from jetbridge.cli.shared.own_servers import Others, Server, Yes, resolve
 from jetbridge.cli.shared.prompts import agrees
 from jetbridge.cli.shared.sentences import said, text_of
 from jetbridge.cli.shared.service import Service, with_service
@@ -34,11 +34,12 @@ Queue = Annotated[
 
 
 @with_service
-def stop(service: Service, name: own_servers.Name, as_json: Json = False) -> None:
+def stop(service: Service, name: own_servers.Name, as_json: Json = False, yes: Yes = False) -> None:
     """Shut a server down and give back its GPU.
 
     Its files stay, and `jetbridge start` brings it back. Programs that run in
     it are ended. If the server waits for a start, it leaves the queue.
+    For someone else's server, it names the owner and asks first.
 
     [bold]Examples[/bold]
 
@@ -46,7 +47,7 @@ def stop(service: Service, name: own_servers.Name, as_json: Json = False) -> Non
     """
 
     client = service.connect()
-    uuid = resolve(client, name, Others.REFUSE).id
+    uuid = resolve(client, name, Others.INTERRUPT, yes=yes).id
     try:
         server = watch.Watcher(client, uuid, "Its start is being cancelled.").leave_queue()
     except NeverStarted as error:
@@ -76,7 +77,7 @@ def stop(service: Service, name: own_servers.Name, as_json: Json = False) -> Non
 
 
 @with_service
-def release(service: Service, server: Server, no_wait: NoWait = False, as_json: Json = False) -> None:
+def release(service: Service, server: Server, no_wait: NoWait = False, as_json: Json = False, yes: Yes = False) -> None:
     """Give back the GPUs, CPUs and memory of a stopped server.
 
     It keeps its disks, addresses, TPM and passed drives. The next start claims
@@ -89,7 +90,7 @@ def release(service: Service, server: Server, no_wait: NoWait = False, as_json: 
     """
 
     client = service.connect()
-    uuid = resolve(client, server, Others.CHANGE).id
+    uuid = resolve(client, server, Others.CHANGE, yes=yes).id
     run_action(client, uuid, {"jetbridge:release": None}, "is released", wait=not no_wait, as_json=as_json)
 
 
@@ -104,6 +105,7 @@ def start(
     no_wait: NoWait = False,
     as_json: Json = False,
     queue: Queue = None,
+    yes: Yes = False,
 ) -> None:
     """Start a stopped or failed server, with its files.
 
@@ -129,7 +131,7 @@ def start(
     """
 
     client = service.connect()
-    uuid, argument = resolve(client, server, Others.CHANGE)
+    uuid, argument = resolve(client, server, Others.CHANGE, yes=yes)
 
     def attempt(wait: str | None) -> ServerDetail:
         found = client.servers.show(uuid)
@@ -145,8 +147,9 @@ def start(
             raise
         started = attempt(longest)
     if not no_wait and not as_json:
-        watch.tell(f"Log in with `{own_servers.command_for('ssh', argument)}`.")
         with suppress(CliError):  # the start has succeeded, whatever an application credential may read
+            if own_servers.may_log_in(client, started):
+                watch.tell(f"Log in with `{own_servers.command_for('ssh', argument)}`.")
             if remark := own_servers.deadline_remark(client, started["id"]):
                 watch.tell(remark)
 
@@ -179,7 +182,12 @@ def _start_action(server: ServerView, *, without_gpus: bool, stay: bool, queue: 
 
 @with_service
 def unshelve(
-    service: Service, server: Server, queue: Queue = None, no_wait: NoWait = False, as_json: Json = False
+    service: Service,
+    server: Server,
+    queue: Queue = None,
+    no_wait: NoWait = False,
+    as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """Start a shelved server. Unlike `openstack server unshelve`, this can ask to wait for devices.
 
@@ -189,7 +197,7 @@ def unshelve(
     """
 
     client, action = service.connect(), {"jetbridge:unshelve": {"wait": queue}}
-    uuid = resolve(client, server, Others.CHANGE).id
+    uuid = resolve(client, server, Others.CHANGE, yes=yes).id
     run_action(client, uuid, action, "runs", wait=not no_wait, as_json=as_json)
 
 

@@ -8,7 +8,7 @@ import typer
 
 from jetbridge.cli.shared.firmware import Firmware
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.own_servers import Others, Server, find
+from jetbridge.cli.shared.own_servers import Others, Server, Yes, find
 from jetbridge.cli.shared.service import Service, with_service
 
 
@@ -23,6 +23,7 @@ def upgrade_hardware(
         Firmware | None, typer.Option("--firmware", help="Change the firmware of a stopped server. Default: keep it.")
     ] = None,
     as_json: Json = False,
+    yes: Yes = False,
 ) -> None:
     """Give a server the latest virtual hardware, from its next start or reboot.
 
@@ -44,7 +45,7 @@ def upgrade_hardware(
     from jetbridge.cli.shared.output import cell, print_json
 
     client = service.connect()
-    before = find(client, server, Others.CHANGE)
+    before = find(client, server, Others.CHANGE, yes=yes)
     wanted = {name: value for name, value in (("version", to), ("firmware", firmware)) if value is not None}
     action = {"jetbridge:upgradeHardware": wanted or None}
     client.servers.action(before["id"], action)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shlex
+import sys
 from enum import Enum, auto
 from typing import TYPE_CHECKING, Annotated, Any, NamedTuple
 
@@ -26,19 +27,22 @@ Name = Annotated[
 Server = Annotated[
     str, typer.Argument(help="Id or name of the server.", metavar="SERVER", autocompletion=completion.servers)
 ]
+Yes = Annotated[bool, typer.Option("--yes", "-y", help="Do not ask before changing someone else's server.")]
 
 _ID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 
 class Others(Enum):
-    """What a command does if only another project has a server of the name. Only admins see such a server."""
+    """What a command does with someone else's server. Only admins see those of other projects."""
 
     REFUSE = auto()
-    """Fail, and give its owner and ID."""
+    """If only another project has the name, fail, and give that server's owner and ID."""
     READ = auto()
-    """Name its owner."""
+    """If only another project has the name, name that server's owner."""
     CHANGE = auto()
-    """Name its owner, and ask on a terminal."""
+    """Name the owner, also of a colleague's server or of an ID, and ask on a terminal."""
+    INTERRUPT = auto()
+    """Like ``REFUSE`` for another project's name, and otherwise like ``CHANGE``."""
 
 
 class Resolved(NamedTuple):
@@ -50,17 +54,38 @@ class Resolved(NamedTuple):
 def resolve(client: Client, key: str, others: Others, *, yes: bool = False, deleted_too: bool = False) -> Resolved:
     """Find the server that a command's argument means. Every command that takes a server calls this.
 
-    An ID means that server. A name means the server of the caller's project, and ``others`` applies if there is none.
+    An ID means that server. A name means the server of the caller's project, if that has one.
     ``deleted_too`` is for commands that read a deleted server's records.
     """
+    found = _look_up(client, key, others, deleted_too)
+    if others in (Others.CHANGE, Others.INTERRUPT):
+        require_consent(client, [found.id], yes=yes)
+    return found
+
+
+def require_consent(client: Client, uuids: list[str], *, yes: bool) -> None:
+    """Name the owners of those servers that are someone else's, and ask before they are changed."""
+    found = (_shown(client, uuid) for uuid in uuids)
+    theirs = [each for each in found if each and not is_own(client, each)]
+    for each in theirs:
+        _name_owner(each)
+    # A script that captures the output may still have the terminal as its input.
+    if theirs and not yes and sys.stdin.isatty() and sys.stdout.isatty():
+        subject = f"{cell(theirs[0]['user'])}'s server" if len(theirs) == 1 else "those servers"
+        if not typer.confirm(f"Continue with {subject}?"):
+            raise CliError("nothing was changed")
+
+
+def _look_up(client: Client, key: str, others: Others, deleted_too: bool) -> Resolved:
     if _is_id(client, key):
         return Resolved(key, key)
+    only_own_project = others in (Others.REFUSE, Others.INTERRUPT)
     try:
         own = client.servers.ids_named(key)
     except CliError as error:
-        if error.code != FAILURE or others is Others.REFUSE:
+        if error.code != FAILURE or only_own_project:
             raise
-        return _without_a_list(client, key, others, yes)
+        return _without_a_list(client, key, others)
     if len(own) > 1:
         choices = "".join(f"\n  {uuid}  {_creation(client.servers.show(uuid))}" for uuid in own)
         raise CliError(f"{len(own)} servers are named {key!r}: use one of the ids{choices}")
@@ -73,28 +98,45 @@ def resolve(client: Client, key: str, others: Others, *, yes: bool = False, dele
     missing = f"Server {cell(key)} could not be found in your project"
     if not foreign:
         raise CliError(f"{missing}. See `jetbridge list`", NOT_FOUND)
-    if others is Others.REFUSE or len(foreign) > 1:
+    if only_own_project or len(foreign) > 1:
         choices = "".join(f"\n  {each['id']}  {cell(each['name'])} of {_owner(each)}" for each in foreign)
-        code = NOT_FOUND if others is Others.REFUSE else FAILURE
+        code = NOT_FOUND if only_own_project else FAILURE
         raise CliError(f"{missing}. For another project's server, give its ID:{choices}", code)
-    return _with_consent(foreign[0], others, yes)
+    return _of_any_project(foreign[0], others)
 
 
-def find(client: Client, key: str, others: Others = Others.REFUSE) -> ServerDetail:
+def find(client: Client, key: str, others: Others = Others.REFUSE, *, yes: bool = False) -> ServerDetail:
     """Return the view of the server that a command's argument means."""
-    return client.servers.show(resolve(client, key, others).id)
+    return client.servers.show(resolve(client, key, others, yes=yes).id)
+
+
+def is_own(client: Client, server: ServerView) -> bool:
+    if (known := server.get("is_own")) is not None:
+        return known
+    session = client.console.session()  # the last release's service
+    return (server["user_id"], server["project_id"]) == (session["user_id"], session["project_id"])
+
+
+def may_log_in(client: Client, server: ServerView) -> bool:
+    """Return whether to advise `jetbridge ssh`. The default policy refuses it across projects, even to an admin."""
+    return is_own(client, server) or server["project_id"] == client.console.session()["project_id"]
 
 
 def _is_id(client: Client, key: str) -> bool:
     """A name can look like an ID too, and the service would find it in any project."""
     if not _ID.fullmatch(key):
         return False
+    server = _shown(client, key)
+    return server is None or server["id"] == key
+
+
+def _shown(client: Client, key: str) -> ServerDetail | None:
     try:
-        return client.servers.show(key)["id"] == key
+        return client.servers.show(key)
     except CliError as error:
         if error.code not in (NOT_FOUND, FAILURE):
             raise
-        return True  # deleted, unknown or forbidden, which the command's own request will find out
+        return None  # deleted, unknown or forbidden, which the command's own request will find out
 
 
 def _in_any_project(client: Client, name: str, *, deleted: bool = False) -> list[dict[str, Any]]:
@@ -119,27 +161,28 @@ def _deleted(client: Client, name: str) -> Resolved:
     return Resolved(newest["id"], newest["id"])
 
 
-def _without_a_list(client: Client, name: str, others: Others, yes: bool) -> Resolved:
+def _without_a_list(client: Client, name: str, others: Others) -> Resolved:
     """Let the service look the name up, because the access rules of a Keystone credential may forbid lists."""
     try:
         server = client.servers.show(name)
     except CliError:
         return Resolved(name, name)  # they may allow only the command's own request
-    return _with_consent(server, others, yes)
+    return _of_any_project(server, others)
 
 
-def _with_consent(server: ServerView, others: Others, yes: bool) -> Resolved:
-    from jetbridge.cli.shared.prompts import agrees
-
-    note(f"server {cell(server['name'])} belongs to {_owner(server)}. Its ID is {server['id']}")
-    if others is Others.CHANGE and not agrees("Continue with that server?", yes, default=False):
-        raise CliError("nothing was changed")
+def _of_any_project(server: ServerView, others: Others) -> Resolved:
+    if others is Others.READ:
+        _name_owner(server)
     return Resolved(server["id"], server["id"])
 
 
+def _name_owner(server: ServerView) -> None:
+    note(f"server {cell(server['name'])} belongs to {_owner(server)}. Its ID is {server['id']}")
+
+
 def _creation(server: ServerView) -> str:
-    when = f" at {local_time(server['created_at'])}" if server["created_at"] else ""
-    return cell(f"created by {server['user']}{when}")
+    when = f", created at {local_time(server['created_at'])}" if server["created_at"] else ""
+    return cell(f"of {server['user']}{when}")
 
 
 def _owner(server: ServerView) -> str:
@@ -160,10 +203,13 @@ def holders_advice(client: Client, sentence: SentenceView | None) -> str:
 
     gpu = sentence["fields"].get("gpu") if sentence and sentence["code"] == "busy.gpu" else None
     running = [each for each in listed(client) if each["vm_state"] == "active"] if gpu else []
-    holders = [f"{each['name']} ({each['user']})" for each in running if gpu in _gpu_names(each)]
+    holders = [each for each in running if gpu in _gpu_names(each)]
     if not holders:
         return ""
-    return cell(f"In your project, the {gpu} is used by {some(holders)}. `jetbridge stop NAME` gives one back.")
+    own = [each["name"] for each in holders if is_own(client, each)]
+    remedy = f"`{command_for('stop', own[0])}` gives yours back." if own else "Ask the owner if you need it sooner."
+    named = some([f"{each['name']} ({each['user']})" for each in holders])
+    return cell(f"In your project, the {gpu} is used by {named}. {remedy}")
 
 
 def deadline_remark(client: Client, uuid: str) -> str:
