@@ -45,6 +45,7 @@ OFFERED_KEY = Limit("characters per public key for a rescue or a new login", 163
 OFFERED_KEYS = Limit("keys that a new login adds or removes", 64)
 RESCUE_IMAGE_GB = Limit("GiB per rescue image, unless the server's root disk is larger", 64)
 USER_DATA = Limit("bytes of base64 user data", 65535)
+JOB_COMMAND = Limit("bytes in the command of a job", 16 << 10)
 SCHEDULER_HINTS = Limit("bytes of scheduler hints per server, as JSON", 64 << 10)
 EXTRA_SPECS = Limit("extra specs per request", 1024)
 IMAGE_PROPERTIES = Limit("properties per image", 128)

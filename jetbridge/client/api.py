@@ -20,6 +20,7 @@ from jetbridge.client.resources.flavors import Flavors
 from jetbridge.client.resources.hosts import Hosts
 from jetbridge.client.resources.identity import Identity
 from jetbridge.client.resources.images import Images
+from jetbridge.client.resources.jobs import Jobs
 from jetbridge.client.resources.keypairs import KeyPairs
 from jetbridge.client.resources.launch import Launch
 from jetbridge.client.resources.network import Network
@@ -106,6 +107,10 @@ class Client(Session):
     @cached_property
     def images(self) -> Images:
         return Images(self)
+
+    @cached_property
+    def jobs(self) -> Jobs:
+        return Jobs(self)
 
     @cached_property
     def keypairs(self) -> KeyPairs:

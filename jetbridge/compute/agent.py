@@ -13,6 +13,7 @@ from functools import partial
 from jetbridge.compute import (
     disks,
     full_disk,
+    jobs,
     logins,
     lost_disks,
     lost_volumes,
@@ -45,6 +46,7 @@ from jetbridge.compute.reporting.report_queue import ReportQueue
 from jetbridge.db import servers
 from jetbridge.errors import HostNotFound, JetbridgeError, NotFound, ServerNotFound
 from jetbridge.model.context import RequestContext
+from jetbridge.model.job_report import without_job_log
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.rpc import payloads, replies
@@ -141,14 +143,14 @@ class ComputeAgent:
             self._run_later(f"full disk of {self.host.name}", full_disk.CHECK_SECONDS, self._check_paused_guests)
 
     def _watch_consoles(self, watch: object = None) -> None:
-        """Read the consoles of booting guests until all have reported. A new watch replaces the one under way."""
+        """Read the consoles of guests that boot or run a job, until all have reported. A new watch replaces the old."""
         if watch is None:
             watch = self._console_watch = object()
         if self._retired or watch is not self._console_watch:
             return
         with self.host.database.read() as conn:
             placed = servers.of_host(conn, self.host.name)
-        if logins.check(self.host, placed) | recipes.check_awaited(self.host, placed):
+        if logins.check(self.host, placed) | recipes.check_awaited(self.host, placed) | jobs.check(self.host, placed):
             self._run_later(f"consoles on {self.host.name}", logins.CHECK_SECONDS, partial(self._watch_consoles, watch))
 
     def _run_start_checks(self) -> None:
@@ -198,6 +200,8 @@ class ComputeAgent:
             self._queue_report(self.report)
             if view is not None:
                 self._load.run(view)
+                if any(each.job and each.job.is_in_guest for each in view.servers.values()):
+                    self._watch_consoles()  # a restart has ended the watch
         except JetbridgeError as error:
             logger.error("The periodic pass of host %s failed: %s", self.host.name, error)
         except Exception:
@@ -254,6 +258,7 @@ class ComputeAgent:
             **uploads.handlers(self.host),
             "find_missing_data": partial(missing_data.find, self.host),
             "open_tunnel": partial(queries.open_tunnel, self.host),
+            "supports_jobs": self._supports_jobs,
             "domain_xml": self._domain_xml,
             "update_resources": self._update_resources,
             "scan": self._scan,
@@ -297,11 +302,14 @@ class ComputeAgent:
         if not ownership.owns_folder(self.host, server):
             return {"output": ""}
         with self.host.hypervisor_span(context, "console_log", server.uuid):
-            text = self.host.connection.console_log(server.folder).decode("utf-8", "replace")
+            text = without_job_log(self.host.connection.console_log(server.folder)).decode("utf-8", "replace")
         length = payload.get("length")
         if length is not None:
             text = "\n".join(text.removesuffix("\n").split("\n")[-length:]) if length > 0 else ""
         return {"output": text}
+
+    def _supports_jobs(self, context: RequestContext, payload: payloads.OneServer) -> replies.Support:
+        return {"supported": jobs.is_supported(self.host, self._require_server(payload["server_uuid"]))}
 
     def _domain_xml(self, context: RequestContext, payload: payloads.OneServer) -> replies.DomainXml:
         server = self._require_server(payload["server_uuid"])

@@ -14,6 +14,7 @@ from jetbridge.compute import (
     cds,
     firmware,
     guest_warnings,
+    jobs,
     load,
     locality,
     logins,
@@ -53,7 +54,6 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.hardware_version import TUNED
 from jetbridge.model.load import reports_load
-from jetbridge.model.recipes import RECIPES_KEY
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
 from jetbridge.numa.preference import NodePreference
@@ -111,13 +111,17 @@ def _provide_scratch_disks(host: AgentHost, claim: Claim) -> None:
 
 
 def wants_config_drive(server: Server) -> bool:
-    return recipes.concern(server) or bool(
-        server.config_drive or server.user_data or server.key_name or server.admin_password or server.login_offer
+    return (
+        recipes.concern(server)
+        or server.job is not None
+        or bool(
+            server.config_drive or server.user_data or server.key_name or server.admin_password or server.login_offer
+        )
     )
 
 
 def make_config_drive(host: AgentHost, context: RequestContext, claim: Claim) -> None:
-    """Create the config drive if the server requests one or has a key, a password, user data or recipes.
+    """Create the config drive if the server requests one or has a key, a password, user data, recipes or a job.
 
     There is no metadata service, so the drive is the only way to deliver these.
     """
@@ -127,7 +131,7 @@ def make_config_drive(host: AgentHost, context: RequestContext, claim: Claim) ->
     with host.database.read() as conn:
         key = servers.keypair(conn, server.uuid)
     files = config_drive_contents(host, server, key, devices=described_devices(host, context, claim))
-    if RECIPES_KEY in server.metadata:
+    if recipes.are_wanted(server):
         files[recipe_script.PATH] = recipes.script(host, context, claim, _admin_user(claim.spec.image_properties))
         # cloud-init keeps the boot hook of its first boot, so today's reporter must start before that one's.
         reporter = f"(\n{load_reporter.BOOT_PART})\n".encode() if reports_load(server.flavor) else b""
@@ -230,6 +234,29 @@ def _deliver_recipes(host: AgentHost, context: RequestContext, claim: Claim, dri
         uuid = claim.server.uuid
         logger.warning("Could not renew the recipes of server %s: %s", uuid, error, extra=log_fields(context, uuid))
     recipes.record_start(host, claim.server)
+
+
+def _deliver_job(host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> None:
+    """Put the job on the config drive, or take it off. With a stale drive, the guest would idle or run an old job."""
+    try:
+        _renew_config_drive(host, context, claim, drivers)
+    except HypervisorError as error:  # another card would not help
+        logger.warning("Could not write the config drive of server %s: %s", claim.server.uuid, error)
+        raise Conflict("The host could not update the job on the server's config drive") from error
+    recipes.record_start(host, claim.server)
+
+
+def remove_job(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+    """Take the job off a stopped guest's drive now, because a restored database may not know of it at the next start."""
+    server = claim.server
+    if server.job is None or not server.job.may_be_on_drive or not ownership.owns_folder(host, server):
+        return
+    try:
+        make_config_drive(host, context, replace(claim, server=replace(server, job=None, config_drive=True)))
+    except JetbridgeError as error:
+        logger.warning("The job stays on the config drive of server %s until its next start: %s", server.uuid, error)
+    else:
+        jobs.record_clean_drive(host, server)
 
 
 def _deliver_login(host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> bool:
@@ -361,6 +388,8 @@ def start_domain(
     if claim.spec.footprint is Footprint.DISKS_ONLY:
         raise Conflict(f"Server {claim.server.uuid} is released. Use `openstack server start`, which claims for it.")
     drivers, ran_before = host.drivers_of(claim), claim.server.launched_at is not None
+    if claim.server.has_open_job:
+        claim = replace(claim, server=replace(claim.server, job=jobs.before_start(host, context, claim.server)))
     shares.before_start(host, context, claim)
     if ran_before:
         _redefine_if_outdated(host, context, claim, drivers)
@@ -373,7 +402,9 @@ def start_domain(
     if claim.server.login_offer is not None and claim.server.login_offer.is_pending:
         delivered = instead is None and _deliver_login(host, context, claim, drivers)
         logins.record_start(host, claim.server, delivered=delivered)
-    if instead is None and recipes.concern(claim.server):
+    if instead is None and claim.server.job is not None and claim.server.job.may_be_on_drive:
+        _deliver_job(host, context, claim, drivers)
+    elif instead is None and recipes.concern(claim.server):
         _deliver_recipes(host, context, claim, drivers)
     xml = instead() if instead else None
     volumes.require_exclusive(host, claim.server.uuid, claim.server.attached_volumes)

@@ -6,7 +6,7 @@ import logging
 from collections.abc import Collection, Iterable
 from functools import partial
 
-from jetbridge.compute import store
+from jetbridge.compute import jobs, store
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.devices.functions import device_reports
 from jetbridge.compute.host import AgentHost, log_fields
@@ -42,6 +42,7 @@ def script(host: AgentHost, context: RequestContext, claim: Claim, admin_user: s
         admin_user,
         accepts_nvidia=accepts_licence(metadata),
         has_vgpu=has_vgpu,
+        job=jobs.for_drive(host, context, claim.server),
         nvlink=_nvlink(host, context, claim, ids.keys()) if may_be_switched else Nvlink.UNSWITCHED,
         downloads=Downloads(
             None if mirror == NO_MIRROR else mirror, settings.recipes_nvidia_branch, settings.recipes_proxy
@@ -72,15 +73,20 @@ def _nvlink(host: AgentHost, context: RequestContext, claim: Claim, addresses: C
     return Nvlink.PARTITION if is_partitioned and host.fabric_manager is not None else Nvlink.OFF
 
 
+def are_wanted(server: Server) -> bool:
+    """Return whether the guest gets the script, which also starts a job."""
+    return RECIPES_KEY in server.metadata or (server.job is not None and server.job.is_in_guest)
+
+
 def concern(server: Server) -> bool:
-    """Return whether the server has the property, or had it at its previous start."""
-    return RECIPES_KEY in server.metadata or server.recipe_report is not None
+    """Return whether the server gets the script, or got it at its previous start."""
+    return are_wanted(server) or server.recipe_report is not None
 
 
 def record_start(host: AgentHost, server: Server) -> None:
     """Drop the results of the guest's previous run."""
     report = None
-    if RECIPES_KEY in server.metadata:
+    if are_wanted(server):
         before = None if server.task_state is TaskState.REBUILDING else server.recipe_report
         report = RecipeReport(host.now(), requested(server.metadata), login_name=before.login_name if before else None)
         host.follow_ups.add(FollowUp.CONSOLES)

@@ -12,6 +12,7 @@ from functools import partial
 from jetbridge.compute import (
     claims,
     firmware,
+    jobs,
     logins,
     mobility,
     ownership,
@@ -66,6 +67,8 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> HostView | None:
         _sync_power_states(host, view)
         logins.check(host, view.servers.values())
         recipes.check(host, view.servers.values())
+        if not starting:  # the agent does not serve yet, so a release could not be sent to it
+            jobs.check(host, view.servers.values())
         released_guests.vacate_stopped(host, view)
         mobility.measure_released(host, view)
         _mark_folders_in_service(host, view)

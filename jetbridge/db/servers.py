@@ -13,7 +13,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 from sqlalchemy.sql import Select
 
-from jetbridge.db import actions, block_devices, interfaces, ports, server_labels
+from jetbridge.db import actions, block_devices, interfaces, jobs, ports, server_labels
 from jetbridge.db.batches import LookupQuery, batches, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import (
@@ -287,11 +287,13 @@ def unplace(conn: Connection, uuid: str, *, now: datetime | None = None) -> bool
     return update(conn, uuid, now=now, host=None, node=None, compute_node_id=None, footprint=Footprint.FULL)
 
 
-def soft_delete(conn: Connection, uuid: str, *, nics: bool = True, now: datetime | None = None) -> bool:
-    """Mark a server as deleted, release its claims, drop its tags and NICs, and finish its open actions.
+def soft_delete(
+    conn: Connection, uuid: str, *, nics: bool = True, job: bool = True, now: datetime | None = None
+) -> bool:
+    """Mark a server as deleted, release its claims, drop its tags, NICs and job, and finish its open actions.
 
-    Lock the host first, because its usage changes. ``nics=False`` saves a statement for a server without NICs. Return
-    False if the server was missing or already deleted.
+    Lock the host first, because its usage changes. ``nics=False`` and ``job=False`` each save a statement for a server
+    without them. Return False if the server was missing or already deleted.
     """
     at = now or utcnow()
     transition(conn, uuid, DELETED, now=at)
@@ -300,6 +302,8 @@ def soft_delete(conn: Connection, uuid: str, *, nics: bool = True, now: datetime
     server_labels.replace_tags(conn, uuid, ())
     if nics:
         interfaces.forget(conn, uuid)
+    if job:
+        jobs.erase_texts(conn, uuid)
     actions.finish_all(conn, uuid, now=at)
     return deleted.rowcount == 1
 
@@ -420,6 +424,7 @@ _SOFT_DELETE = (
         deleted=_t.id,
         user_data=None,
         login_offer=None,
+        job=None,
         deleted_at=_AT,
         updated_at=_AT,
         terminated_at=sa.func.coalesce(_t.terminated_at, _AT),
@@ -485,6 +490,7 @@ def _server(
         progress=row.progress or 0,
         login_offer=LoginOffer.from_json(decoded(row.login_offer)) if row.login_offer else None,
         recipe_report=RecipeReport.from_json(decoded(row.recipe_report)) if row.recipe_report else None,
+        job=jobs.from_stored(decoded(row.job)) if row.job else None,
         lacks_login_hook=bool(row.lacks_login_hook),
         detached_volumes=tuple(decoded(row.detached_volumes)) if row.detached_volumes else (),
         footprint=Footprint(row.footprint or Footprint.FULL),

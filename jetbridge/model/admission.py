@@ -35,6 +35,7 @@ class Caller:
     is_admin: bool
     may_overstay: bool
     project: str | None = None
+    user: str | None = None
 
 
 SERVICE = Caller(lambda rule: True, is_admin=True, may_overstay=True)
@@ -65,7 +66,7 @@ def resolve(name: str, server: Server) -> Action:
 
 def depends_on_image(action: Action) -> bool:
     """Return whether the action needs the facts that come from the properties of the server's image."""
-    return action.needs.quiet_disk or action.transition in _NEW_LOGINS
+    return action.needs.quiet_disk or action.runs_job or action.transition in _NEW_LOGINS
 
 
 def refusal(action: Action, facts: Facts, caller: Caller) -> JetbridgeError | None:
@@ -158,6 +159,8 @@ _NEED_THE_BOOT_DISK = (
     *(states.RESIZE, states.MIGRATE, states.EVACUATE, states.RESCUE),
 )
 _NEW_LOGINS = (states.REKEY, states.CHANGE_PASSWORD)
+_OUTLAST_A_JOB = (states.RESCUE, states.REBUILD, states.RESIZE)
+"""The release that follows a job would undo or confirm these."""
 _ENDED_BY = {
     VmState.PAUSED: ["unpause"],
     VmState.SHELVED_OFFLOADED: ["unshelve"],
@@ -181,7 +184,11 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[Refusa
     if facts.hold and (action.transition in restore_hold.REFUSED or caller is SERVICE):
         yield refusals.ON_HOLD.of(reason=facts.hold.reason(server.uuid, is_admin=caller.is_admin))
 
+    if action.runs_job:
+        yield from _job_objections(facts, caller)
     yield from _state_objections(action, facts)
+    if server.has_open_job and action.transition in _OUTLAST_A_JOB:
+        yield _has_job(server)
     yield from _guest_objections(action, facts)
     yield from _eviction_objections(needs.overdue, facts, caller)
     for condition in needs.conditions:
@@ -200,6 +207,25 @@ def _caller_objections(action: Action, facts: Facts, caller: Caller) -> Iterator
     if needs.unlocked and facts.server.locked and not caller.is_admin:
         may_unlock = caller.allows(_UNLOCK_RULE) and not facts.locked_by_admin
         yield refusals.LOCKED.of(by_admin=facts.locked_by_admin, remedy="unlock" if may_unlock else "ask_admin")
+
+
+def _job_objections(facts: Facts, caller: Caller) -> Iterator[Refusal]:
+    server = facts.server
+    if caller.user != server.user_id:
+        yield refusals.NOT_THE_OWNER.of()
+    if server.has_open_job:
+        yield _has_job(server)
+    is_silent = server.recipe_report is not None and server.recipe_report.is_silent
+    if facts.is_windows or server.lacks_login_hook or is_silent:
+        yield refusals.RUNS_NO_JOBS.of(windows=facts.is_windows, old=server.lacks_login_hook)
+    if conditions.is_not_running(server) and server.task_state is None:
+        yield refusals.JOB_NEEDS_STOP.of(state=_plain_state(server), helped_by=["stop", "unpause"])
+
+
+def _has_job(server: Server) -> Refusal:
+    if server.outlives_job:
+        return refusals.TURN_OVER.of(cause=CAUSES[Eviction.JOB])
+    return refusals.HAS_JOB.of()
 
 
 def _guest_objections(action: Action, facts: Facts) -> Iterator[Refusal]:

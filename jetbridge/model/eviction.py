@@ -18,6 +18,7 @@ class Eviction(enum.StrEnum):
     RESERVATION = "reservation"
     PREEMPTION = "preemption"
     IDLE = "idle-limit"
+    JOB = "job-end"
 
     @property
     def code(self) -> str:
@@ -29,6 +30,8 @@ class Eviction(enum.StrEnum):
 
         A server with its own limit may have an ephemeral disk or a passed drive, which only a release keeps.
         """
+        if server.has_open_job:  # it ends stopped, whatever its flavor
+            return False
         return self is Eviction.TIME_LIMIT and not releases_on_stop(server.flavor) and not server.time_limit_seconds
 
 
@@ -37,6 +40,7 @@ _CODES = {
     Eviction.RESERVATION: "stopped.reservation_end",
     Eviction.PREEMPTION: "stopped.preempted",
     Eviction.IDLE: "stopped.idle",
+    Eviction.JOB: "stopped.job",
 }
 
 CAUSES = {
@@ -44,4 +48,5 @@ CAUSES = {
     Eviction.RESERVATION: "has reached the end of its reservation",
     Eviction.PREEMPTION: "is being preempted",
     Eviction.IDLE: "has stayed idle since its warning",
+    Eviction.JOB: "has ended its job",
 }

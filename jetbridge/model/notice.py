@@ -19,6 +19,7 @@ class Kind(enum.StrEnum):
     WAIT_FAILED = "wait_failed"
     STOP_WARNING = "stop_warning"
     STOPPED = "stopped"
+    JOB_ENDED = "job_ended"
     RESERVATION_BEGUN = "reservation_begun"
     RESERVATION_AT_RISK = "reservation_at_risk"
     HOST_DOWN = "host_down"
@@ -30,7 +31,7 @@ class Kind(enum.StrEnum):
     RESOLVED = "resolved"
 
 
-OF_SERVERS = (Kind.STARTED, Kind.WAIT_FAILED, Kind.STOP_WARNING, Kind.STOPPED)
+OF_SERVERS = (Kind.JOB_ENDED, Kind.STARTED, Kind.WAIT_FAILED, Kind.STOP_WARNING, Kind.STOPPED)
 OF_RESERVATIONS = (Kind.RESERVATION_BEGUN, Kind.RESERVATION_AT_RISK)
 LASTING = (Kind.STOP_WARNING, Kind.RESERVATION_AT_RISK)
 """The owners' notices that describe a state. The others report an event."""
@@ -62,6 +63,7 @@ _TITLES = {
     Kind.WAIT_FAILED: "Server {} did not start",
     Kind.STOP_WARNING: "Server {} will be stopped soon",
     Kind.STOPPED: "Server {} was stopped",
+    Kind.JOB_ENDED: "The job of server {} has ended",
     Kind.RESERVATION_BEGUN: "Reservation {} has begun",
     Kind.RESERVATION_AT_RISK: "Reservation {} is at risk",
     Kind.HOST_DOWN: "Host {} is down",

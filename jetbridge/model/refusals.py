@@ -169,6 +169,27 @@ CANNOT_FREEZE = Cause(
     "The image of server {uuid} has os_require_quiesce, and Jetbridge cannot freeze a running guest's file systems.",
 )
 
+# Its job.
+NOT_THE_OWNER = Cause(
+    Forbidden, "refused.job_owner", "Only the owner of server {uuid} can run a job on it. Use a server of your own."
+)
+HAS_JOB = Cause(
+    Conflict, "refused.has_job", "Server {uuid} has a job. Wait for its end, or stop the server, which cancels the job."
+)
+JOB_NEEDS_STOP = Cause(Conflict, "refused.job_needs_stop", "A job needs a stopped server, and {uuid} is {state}.")
+RUNS_NO_JOBS = Cause(
+    Conflict,
+    "refused.runs_no_jobs",
+    "Server {uuid} cannot run jobs, because it [runs Windows{windows:if}|first booted under an earlier release{old:if}"
+    "|did not run its recipes at its last boot]. Start it and run the command yourself, or launch a new server from a"
+    " Linux cloud image with cloud-init and systemd.",
+)
+OLD_AGENT = Cause(
+    Conflict,
+    "refused.job_old_agent",
+    "Jetbridge on the host of server {uuid} is too old for jobs. An administrator must upgrade it.",
+)
+
 # Its host.
 HOST_DOWN = Cause(
     Conflict, "unavailable.host_down", "The host with the disk of instance {uuid} is down. Retry when it is back."

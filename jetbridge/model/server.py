@@ -11,6 +11,7 @@ from typing import Literal
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.hardware_version import ORIGINAL
+from jetbridge.model.job import ServerJob
 from jetbridge.model.login_offer import LoginOffer
 from jetbridge.model.network import Plug
 from jetbridge.model.recipe_report import RecipeReport
@@ -157,6 +158,7 @@ class Server:
     time_limit_seconds: int | None = None  # set by an administrator, beside that of its flavor
     detached_volumes: tuple[str, ...] = ()  # while its host was down, so that its guest may still have them
     recipe_report: RecipeReport | None = None
+    job: ServerJob | None = None  # its latest
     asker_id: str | None = None  # the user who asked for its present turn, unless that was its owner
 
     @property
@@ -178,6 +180,15 @@ class Server:
     def is_released(self) -> bool:
         """Whether it has released its GPUs, CPUs and memory."""
         return self.footprint is Footprint.DISKS_ONLY
+
+    @property
+    def has_open_job(self) -> bool:
+        return self.job is not None and self.job.is_open
+
+    @property
+    def outlives_job(self) -> bool:
+        """Whether its job has ended, and it has yet to be released."""
+        return self.job is not None and self.job.is_open and self.job.has_ended
 
     @property
     def folder(self) -> str:

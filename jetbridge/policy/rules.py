@@ -193,6 +193,8 @@ JETBRIDGE: Mapping[str, str] = {
     "jetbridge:network:update": ADMIN,
     # Unlike a console, a tunnel bypasses the guest's login. So an admin needs to be in the server's project.
     "jetbridge:servers:tunnel": f"project_id:%(project_id)s and ({MEMBER})",
+    "jetbridge:servers:job:run": f"project_id:%(project_id)s and ({MEMBER})",
+    "jetbridge:servers:job:show": f"project_id:%(project_id)s and ({READER})",
     "jetbridge:servers:release": MEMBER,
     "jetbridge:servers:rekey": MEMBER,
     "jetbridge:servers:time_limit": ADMIN,

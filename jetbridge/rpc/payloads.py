@@ -289,6 +289,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "find_missing_data": Method(Empty, replies.MissingData),
         "open_tunnel": Method(OpenTunnel, replies.ConsoleEndpoint),
         "console_output": Method(ConsoleOutput, replies.ConsoleLog),
+        "supports_jobs": Method(OneServer, replies.Support),
         "domain_xml": Method(OneServer, replies.DomainXml),
         "external_event": Method(ExternalEvent),
         "export_disks": Method(ExportDisks, replies.ExportedDisks),

@@ -180,6 +180,10 @@ class ConsoleLog(TypedDict):
     output: str
 
 
+class Support(TypedDict):
+    supported: bool
+
+
 class DomainXml(TypedDict):
     xml: str
 

@@ -156,6 +156,15 @@ _REFUSALS = {
         "A reservation of the project could not be kept after this change", "after_reservation"
     ),
     "refused.reservation": Words("These servers cannot be reserved for that time[, but they can from {earliest:time}]"),
+    "refused.job_owner": Words("Only the server's owner can run a job on it. Use a server of your own"),
+    "refused.has_job": Words("The server has a job. Wait for its end, or stop the server, which cancels the job"),
+    "refused.job_needs_stop": Words("A job needs a stopped server, and this one is {state}"),
+    "refused.runs_no_jobs": Words(
+        "The server cannot run jobs, because it [runs Windows{windows:if}|first booted under an earlier release{old:if}"
+        "|did not run its recipes at its last boot]",
+        "without_job",
+    ),
+    "refused.job_old_agent": Words("The server's host must be upgraded before it can run jobs", "ask_admin"),
     "refused.other": Words("This request was refused"),
 }
 
@@ -164,6 +173,7 @@ _STOPS = {
     "stopped.idle": Words(f"The server was stopped{_AT}, because it was idle", "start"),
     "stopped.preempted": Words(f"The server was stopped{_AT}, to give way to a request with priority", "start"),
     "stopped.reservation_end": Words(f"The server was stopped{_AT}, because its reservation ended", "start"),
+    "stopped.job": Words(f"The server was stopped{_AT}, because its job had ended", "start"),
     "stopped.admin": Words(f"An administrator {_STOPPED} server{_AT}", "start"),
     "stopped.colleague": Words(f"Another member of the project {_STOPPED} server{_AT}", "start"),
     "stopped.guest": Words(f"The server was shut down from inside{_AT}", "start"),
@@ -185,7 +195,21 @@ _FAILURES = {
     "failed.server": Words("The server is in an error state", "ask_admin"),
 }
 
-WORDS = {**_SHORTAGES, **_LIMITS, **_WAITS, **_REFUSALS, **_STOPS, **_FAILURES}
+_JOBS = {
+    "job.queued": Words("The job waits for the server's turn"),
+    "job.starting": Words("The job starts when the guest has booted and its recipes are done"),
+    "job.running": Words("The job is running"),
+    "job.succeeded": Words("The job succeeded"),
+    "job.failed": Words("The job failed[ with exit code {exit_code}]"),
+    "job.interrupted": Words("The job was interrupted[. {reason}]"),
+    "job.not_run": Words("The job was not run[. {reason}]"),
+    "job.unknown": Words(
+        "The job's result is unknown, because the service was restored from a backup. If the server runs, it does not"
+        " stop by itself"
+    ),
+}
+
+WORDS = {**_SHORTAGES, **_LIMITS, **_WAITS, **_REFUSALS, **_STOPS, **_FAILURES, **_JOBS}
 
 FAMILIES = {
     "busy": "What the server needs is in use",
@@ -197,6 +221,7 @@ FAMILIES = {
     "refused": "This request was refused",
     "stopped": "The server was stopped",
     "failed": "The request failed",
+    "job": "The server has had a job",
 }
 """The words for a code that this release does not know."""
 
@@ -245,6 +270,8 @@ REMEDIES = {
         "Extend the reservation first, and then ask again.",
         "jetbridge reservation change --extend {extension} {reservation_id}",
     ),
+    "job_log": Remedy("You can read its result without a GPU.", "jetbridge logs {server:argument}"),
+    "without_job": Remedy("Start it and run the command yourself, or launch a new server from a Linux cloud image."),
     "other_flavor": Remedy("Choose another flavor, or ask an administrator."),
     "other_group": Remedy("Use another group, or none."),
     "fewer": Remedy("Ask for fewer servers."),

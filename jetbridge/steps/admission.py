@@ -44,6 +44,7 @@ def caller_of(context: RequestContext, server: Server) -> Caller:
         context.is_admin,
         allowed(context, "jetbridge:servers:extend:beyond_max"),
         context.project,
+        context.user,
     )
 
 
@@ -114,6 +115,8 @@ def overdue(conn: Connection, server: Server, now: datetime) -> Eviction | None:
     """Return the reason why the server must release its devices now, or None."""
     if server.host is None or server.is_released:
         return None
+    if server.outlives_job:
+        return Eviction.JOB
     if server.preempted_at is not None and now - server.preempted_at < PREEMPTION_NOTICE:
         return Eviction.PREEMPTION
     ends = {Eviction.RESERVATION: reservation_end(conn, server), Eviction.TIME_LIMIT: deadline(conn, server)}

@@ -1,4 +1,4 @@
-"""Takes a server's devices from it: at a time limit, at the end of a reservation, by preemption, or as idle.
+"""Takes a server's devices from it: at a time limit, at the end of a reservation or a job, by preemption, or as idle.
 
 An evicted server keeps its data, and is never deleted. An eviction can start only on a server without a task, so
 admission refuses new tasks to one that is overdue.
@@ -77,7 +77,8 @@ def evict(conn: Connection, server: Server, cause: Eviction, settings: Settings)
         context,
         server,
         grace_seconds=None if cause is Eviction.TIME_LIMIT else settings.queue_grace_seconds,
-        preempted=runs and cause is Eviction.PREEMPTION,  # a server that its owner has stopped stays stopped
+        # A server that its owner has stopped stays stopped. One with a job would return without it, and idle.
+        preempted=runs and cause is Eviction.PREEMPTION and not server.has_open_job,
     )
 
 

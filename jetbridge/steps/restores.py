@@ -40,7 +40,7 @@ from jetbridge.model.workflow import (
     Workflow,
     is_deleting,
 )
-from jetbridge.steps import notice_events, workflows
+from jetbridge.steps import jobs, notice_events, workflows
 
 logger = logging.getLogger(__name__)
 
@@ -54,6 +54,7 @@ def record_restore(conn: Connection) -> int:
     notice_events.before_restore(conn)
     deliveries.drop_all(conn)  # they may have been sent since the backup
     used_devices.record_restore(conn)
+    jobs.record_restore(conn)
     restore_holds.begin(conn)
     load.forget_idleness(conn)  # a server may have been used, or its release postponed, since the backup
     volume_copies.forget_unless_unconfirmed(conn)

@@ -44,7 +44,7 @@ from jetbridge.model.workflow import (
     storing,
 )
 from jetbridge.rpc.bus import Bus, Payload
-from jetbridge.steps import notice_events
+from jetbridge.steps import jobs, notice_events
 
 logger = logging.getLogger(__name__)
 
@@ -227,7 +227,8 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     actions.finish(conn, uuid, request_id, error=error, failure=failure_code(workflow_of(operation), details))
     if note is not None:
         actions.set_message(conn, uuid, request_id, note)
-    notice_events.action_ended(conn, server, operation, details)
+    if not jobs.action_ended(conn, server, operation):
+        notice_events.action_ended(conn, server, operation, details)
 
 
 def _error_note(workflow: Workflow, details: Details) -> str | None:

@@ -5,6 +5,7 @@ from typing import NotRequired
 from typing_extensions import TypedDict
 
 from jetbridge.views.guests import GuestState
+from jetbridge.views.jobs import JobView
 from jetbridge.views.load import LoadSummary
 from jetbridge.views.sentences import SentenceView
 
@@ -86,6 +87,8 @@ class ServerView(ServerDevices, ServerLocation, LoadSummary, GuestState):
     """``waiting`` or ``running`` for a copy of its disks, and ``volumes`` for one of a volume."""
     sentence: SentenceView | None
     """Why it waits, is stopped or has failed."""
+    job: JobView | None
+    """Its latest job."""
     user_id: str
     user: str
     """The owner's name, or the ID of a removed user."""

@@ -237,6 +237,9 @@ class HypervisorConnection(Protocol):
     def console_log(self, domain: str) -> bytes:
         """Return the guest's serial console output so far, which may be empty."""
 
+    def console_lines(self, domain: str, prefix: str) -> bytes:
+        """Return a bounded number of the console's lines that contain ``prefix``."""
+
     # --- events ---
     def subscribe(self, listener: Callable[[HypervisorEvent], None]) -> None:
         """``listener`` is called from another thread and must be quick."""

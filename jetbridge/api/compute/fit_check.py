@@ -69,7 +69,7 @@ class Misfit:
         sentence = self.shortage
         if self.fits_without_gpus:
             sentence = sentence.with_fields(remedy="start_without_gpus")
-        if sentence.family == "busy" and self.advice.max_wait_seconds:
+        if sentence.family == "busy" and self.advice.max_wait_seconds and not self.action.runs_job:
             sentence = sentence.with_fields(
                 remedy="queue",
                 wait=format_duration(self.advice.max_wait_seconds),
@@ -149,6 +149,8 @@ def _excluded_hosts(server: Server, action: Action) -> list[str]:
 
 def _how_to_wait(server: Server, action: Action, spec: RequestSpec) -> str | None:
     """Return the command that repeats a start or an unshelve with a wait."""
+    if action.runs_job:
+        return "submit the job with a wait of up to {duration}"
     unshelves = action.workflow.transition is states.UNSHELVE and spec.force_host is None
     starts = action.workflow.transition is states.START and server.vm_state in states.START.vm_states
     if not (unshelves or starts):

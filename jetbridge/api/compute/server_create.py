@@ -49,7 +49,8 @@ from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.security_group import default_group_id
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.model.share import requested_shares
-from jetbridge.model.waiting import check_hint, wait_seconds
+from jetbridge.model.time_limit import format_duration
+from jetbridge.model.waiting import WAIT_HINT, check_hint, longest_wait, wait_seconds
 from jetbridge.model.workflow import storing
 from jetbridge.network.addresses import require_free
 from jetbridge.network.embedded import mac_address
@@ -62,7 +63,7 @@ from jetbridge.quota import disk_growth, objects
 from jetbridge.quota import networks as network_quota
 from jetbridge.quota import volumes as volume_quota
 from jetbridge.quota.resources import METADATA_ITEMS, PORT
-from jetbridge.steps import workflows
+from jetbridge.steps import jobs, workflows
 
 
 @dataclass(frozen=True)
@@ -92,6 +93,7 @@ class Plan:
     cds: Cds = NO_CDS
     hardware_version: int = LATEST
     has_new_efi_loader: bool = False
+    job: Sequence[str] | None = None
 
 
 def plan(call: Call, body: CreateServer, grown: Flavor | None = None, unstored: Image | None = None) -> Plan:
@@ -116,6 +118,10 @@ def plan(call: Call, body: CreateServer, grown: Flavor | None = None, unstored: 
     if flavor.root_gb == 0 and not disks.flavor.volume_backed:
         call.require("os_compute_api:servers:create:zero_disk_flavor")
     flavor, image = disks.flavor, disks.image
+    if body.job is not None:
+        _check_job(call, new, flavor, image)
+        if seconds := longest_wait(flavor, call.services.settings.queue_max_wait_hours):
+            hints = {WAIT_HINT: (format_duration(seconds),), **hints}
     nics = with_groups(call, _nics(call, new), [group.name for group in new.security_groups])
     if nics:
         call.require("os_compute_api:servers:create:attach_network")
@@ -133,7 +139,19 @@ def plan(call: Call, body: CreateServer, grown: Flavor | None = None, unstored: 
         volumes=disks.volumes,
         cds=disks.cds,
         has_new_efi_loader=disks.has_new_efi_loader,
+        job=body.job.command if body.job else None,
     )
+
+
+def _check_job(call: Call, new: NewServer, flavor: Flavor, image: Image) -> None:
+    call.require("jetbridge:servers:job:run")
+    if max(counts(new)) > 1:
+        raise Invalid(f"Invalid jetbridge:job for {max(counts(new))} servers: a job runs once. Create one server.")
+    if guest_settings(flavor, image.properties).windows or image.disk_format == "iso":
+        raise Invalid(
+            f"Image {image.name} cannot run a job. Choose a Linux cloud image with cloud-init and systemd,"
+            " or leave the job out."
+        )
 
 
 def create(
@@ -159,6 +177,8 @@ def create(
         )
         for server in stored:
             record(conn, server)
+            if planned.job is not None:
+                jobs.submit(conn, call.context, server, planned.job)
         return stored, workflows.begin_builds(
             conn,
             call.context,

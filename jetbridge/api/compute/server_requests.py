@@ -231,10 +231,22 @@ def _with_v2_mappings(new: NewServer) -> NewServer:
 HintValue = Annotated[Text | tuple[Text, ...], BeforeValidator(_number_as_text)]
 
 
+def _command(arguments: list[str]) -> list[str]:
+    if not arguments or not arguments[0]:
+        raise ValueError("The command is empty: give a program, and then its arguments")
+    limits.JOB_COMMAND.check(" ".join(arguments).encode())
+    return arguments
+
+
+class NewJob(Body):
+    command: Annotated[list[Text], AfterValidator(_command)]
+
+
 class CreateServer(Body):
     server: Annotated[NewServer, AfterValidator(_with_v2_mappings)]
     hints: dict[Text, HintValue] | None = Field(None, alias="OS-SCH-HNT:scheduler_hints")
     old_hints: dict[Text, HintValue] | None = Field(None, alias="os:scheduler_hints")
+    job: NewJob | None = Field(None, alias="jetbridge:job")
 
     def scheduler_hints(self) -> dict[str, tuple[str, ...]]:
         """Return the merged hints. Raises ``Invalid`` for an unsupported hint."""

@@ -7,6 +7,7 @@ how much of its flavor a server holds.
 from __future__ import annotations
 
 import logging
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -32,11 +33,12 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.turn_rules import spec_with
 from jetbridge.model.workflow import Action
-from jetbridge.steps import admission, turn_rules, turns, waiting, workflows
+from jetbridge.model.workflow.actions import RUN_JOB
+from jetbridge.steps import admission, jobs, turn_rules, turns, waiting, workflows
 
 logger = logging.getLogger(__name__)
 
-_STARTS = ("start", "start-without-gpus", "hard-reboot")
+_STARTS = ("start", "start-without-gpus", "hard-reboot", RUN_JOB)
 
 
 class StartOnHost(fields.Body):
@@ -48,10 +50,13 @@ class Start(StartOnHost):
     wait: fields.Line | None = None
 
 
-def power(call: Call, server_id: str, name: str, *, stay: bool = False, wait: str | None = None) -> Response:
+def power(
+    call: Call, server_id: str, name: str, *, stay: bool = False, wait: str | None = None, job: Sequence[str] = ()
+) -> Response:
     """Queue a power action, with the release or the claim that the server needs for it.
 
     ``stay`` forbids a move. ``wait`` is the duration for which a start asks to wait for devices.
+    ``job`` is the command of an action that runs one.
     """
     context = call.context
 
@@ -59,6 +64,8 @@ def power(call: Call, server_id: str, name: str, *, stay: bool = False, wait: st
         server, action, facts = admit(call, conn, server_id, name)
         if under_way(action, facts):
             return None
+        if action.runs_job:
+            jobs.submit(conn, context, server, job)
         if action.claims:
             return turns.begin_start(
                 conn,
@@ -123,11 +130,11 @@ def check_start(call: Call, server_id: str, name: str, *, stay: bool = False, wa
     except DoesNotFit as error:
         with call.services.database.read() as conn:
             confined = confinement(conn, server, call.services.settings, stay=stay)
-        asks_for_devices = not action.without_gpus and spec.pins_memory
+        asks_for_devices = not (action.without_gpus or action.runs_job) and spec.pins_memory
         misfit = replace(
             error.misfit,
             confinement=confined,
-            fits_elsewhere=confined is not None and _fits_elsewhere(call, server, action),
+            fits_elsewhere=confined is not None and not action.runs_job and _fits_elsewhere(call, server, action),
             fits_without_gpus=asks_for_devices and _starts_without_gpus(call, server.uuid),
         )
         raise DoesNotFit(misfit) from None

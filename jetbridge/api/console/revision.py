@@ -23,6 +23,7 @@ def revision_of(conn: Connection, context: RequestContext, server: Server) -> st
         server.volumes,
         server.networks,
         server.login_offer,
+        server.job,
         actions.of_server(conn, server.uuid, limit=1),
         guest_states(conn, context, [server]),
     ]

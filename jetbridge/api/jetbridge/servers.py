@@ -15,6 +15,7 @@ from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.host_names import SHOW_HOST, visible_faults
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.guest_state import guest_states
+from jetbridge.api.jetbridge.jobs import job_view
 from jetbridge.api.jetbridge.journeys import journey_view
 from jetbridge.api.jetbridge.load import summaries
 from jetbridge.api.jetbridge.login_name import login_name
@@ -88,6 +89,7 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
             **loads[uuid],
             **guests[uuid],
             "sentence": sentences[uuid].view() if uuid in sentences else None,
+            "job": job_view(server.job) if server.job else None,
             "user_id": server.user_id,
             "user": names.user(server.user_id),
             "is_own": (server.user_id, server.project_id) == (context.user, context.project),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import builtins
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from jetbridge.client.errors import NOT_FOUND, ClientError
@@ -151,10 +151,17 @@ class Servers(Resource):
     # The Compute API. ``version`` is its microversion.
 
     def create(
-        self, server: Mapping[str, Any], *, hints: Mapping[str, Any] | None = None, version: str = _OWN_FLAVOR
+        self,
+        server: Mapping[str, Any],
+        *,
+        hints: Mapping[str, Any] | None = None,
+        version: str = _OWN_FLAVOR,
+        job: Sequence[str] | None = None,
     ) -> str:
-        """Request a server, and return its ID. ``server`` has the Compute API's fields."""
+        """Request a server, and return its ID. ``server`` has the Compute API's fields, and ``job`` is a command."""
         body = {"server": server, "os:scheduler_hints": hints} if hints else {"server": server}
+        if job is not None:
+            body["jetbridge:job"] = {"command": job}
         return str(self._session.post(f"{COMPUTE}/servers", body, version=version)["server"]["id"])
 
     def delete(self, uuid: str) -> None:

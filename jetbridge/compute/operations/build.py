@@ -8,7 +8,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import claims, domain, other_cards, ownership, uploads
+from jetbridge.compute import claims, domain, jobs, other_cards, ownership, uploads
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import export, guest
@@ -123,6 +123,7 @@ def roll_back(host: AgentHost, job: Job, refresh_host: RefreshHost) -> None:
                 return
             if details.may_run:
                 ownership.destroy_domain(host, job.context, uuid)
+                jobs.after_stop(host, job.context, job.server)
         except JetbridgeError as error:
             # On another host, the server might run twice. Deleting it retries the removal.
             reason = f"{details.error}. Its guest can't be stopped or removed, and keeps its resources: {error.message}"

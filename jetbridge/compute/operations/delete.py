@@ -35,7 +35,7 @@ def delete(host: AgentHost, job: Job, waits: StopWaits, report: Callable[[], Non
         deallocated = _deallocate(host, job)
 
     def mark_deleted(conn: Connection) -> None:
-        servers.soft_delete(conn, server.uuid, nics=bool(server.networks))
+        servers.soft_delete(conn, server.uuid, nics=bool(server.networks), job=server.job is not None)
         if deallocated:
             consumers.forget_unless_building(conn, server.uuid)
         job.complete(conn)

@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import count
 from uuid import uuid4
 
-from jetbridge.compute import claims, domain, firmware, guest_warnings, manual_edits, ownership, rescues, store
+from jetbridge.compute import claims, domain, firmware, guest_warnings, jobs, manual_edits, ownership, rescues, store
 from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions, request_specs, servers
@@ -24,6 +24,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import GUEST_USER
 from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.job import SHUTDOWN_SECONDS
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import storing
@@ -302,6 +303,7 @@ def shut_down(
     host: AgentHost, context: RequestContext, server: Server, waits: StopWaits, seconds: float | None = None
 ) -> None:
     shut_down_domain(host, context, server.uuid, waits, _shutdown_seconds(host, server) if seconds is None else seconds)
+    jobs.after_stop(host, context, server)
 
 
 def shut_down_domain(host: AgentHost, context: RequestContext, uuid: str, waits: StopWaits, seconds: float) -> None:
@@ -369,9 +371,12 @@ def _shutdown_seconds(host: AgentHost, server: Server) -> float:
         if not (entry := stored_settings(server.flavor, properties).entries.get("os_shutdown_timeout")):
             return host.shutdown_seconds
         promised_at = evictions.promised_from(conn, server, now)
+    seconds = float(entry.text)
+    if server.has_open_job:  # it has been promised time to save
+        seconds = max(seconds, SHUTDOWN_SECONDS)
     if promised_at is None:
-        return float(entry.text)
-    return min(float(entry.text), max((promised_at - now).total_seconds(), 0) + host.settings.queue_grace_seconds)
+        return seconds
+    return min(seconds, max((promised_at - now).total_seconds(), 0) + host.settings.queue_grace_seconds)
 
 
 def _state_of(host: AgentHost, server: Server) -> str | None:

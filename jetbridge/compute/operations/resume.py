@@ -82,6 +82,8 @@ def _begin(
     # A server with a task is left to its unfinished operation.
     if server is None or server.host != host or server.task_state is not None:
         return None
+    if server.has_open_job:  # the job is interrupted, so its guest would idle
+        return None
     if last_request_id is None:
         should_resume = server.vm_state is (VmState.PAUSED if server.paused_on_full_disk else VmState.ACTIVE)
     else:  # ERROR: a device was missing

@@ -9,7 +9,18 @@ import logging
 from collections.abc import Callable
 from dataclasses import replace
 
-from jetbridge.compute import claims, domain, firmware, lost_disks, manual_edits, mobility, ownership, root_disk, store
+from jetbridge.compute import (
+    claims,
+    domain,
+    firmware,
+    jobs,
+    lost_disks,
+    manual_edits,
+    mobility,
+    ownership,
+    root_disk,
+    store,
+)
 from jetbridge.compute.devices.base import FollowUp, HostTransaction
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import guest, power
@@ -43,6 +54,8 @@ def release_resources(host: AgentHost, job: Job, report: Callable[[], None]) -> 
     context, uuid, claim = job.context, job.server.uuid, store.current_claim(host, job.server.uuid)
     drivers = host.drivers_of(claim)
     ownership.destroy_domain(host, context, uuid)  # a start can fail after the guest has begun to run
+    jobs.after_stop(host, context, claim.server)
+    domain.remove_job(host, context, claim)
     guest.record_power_state(host, job)
     kept_devices = {address: request for driver in drivers for address, request in driver.kept(context, claim).items()}
     job.commit(lambda conn: servers.update(conn, uuid, stale_definition=True))

@@ -15,6 +15,7 @@ from jetbridge.db.tables.choices import *
 from jetbridge.db.tables.devices import *
 from jetbridge.db.tables.guest_warnings import *
 from jetbridge.db.tables.hosts import *
+from jetbridge.db.tables.jobs import *
 from jetbridge.db.tables.load import *
 from jetbridge.db.tables.networking import *
 from jetbridge.db.tables.notices import *

@@ -62,6 +62,7 @@ instances = Table(
     Column("time_limit_seconds", Integer),
     Column("detached_volumes", long_text()),  # JSON: detached while the host was down; the guest may still have them
     Column("recipe_report", long_text()),  # JSON: what the guest has said about its recipes since its last start
+    Column("job", long_text()),  # JSON: the state of its latest job
     *timestamps(),
     Index("ix_instances_project", "project_id", "deleted"),
     Index("ix_instances_created", "created_at", "id"),

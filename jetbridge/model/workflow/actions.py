@@ -20,6 +20,8 @@ from jetbridge.model.workflow.lifecycle import POWER
 from jetbridge.model.workflow.released import CLAIM_AND_RESCUE, CLAIM_AND_START, STOP_AND_RELEASE
 from jetbridge.model.workflow.table import WORKFLOWS
 
+RUN_JOB = "run-job"
+
 
 @dataclass(frozen=True)
 class Action:
@@ -34,6 +36,7 @@ class Action:
     instead: Callable[[Server], Action | None] = lambda server: None
     cancels: bool = False  # it needs an operation that is in a cancellable step
     without_gpus: bool = False
+    runs_job: bool = False
     listed: bool = False  # in ``allowed-actions``, and so in the console
     requests: tuple[str, ...] = ()  # its keys in the body of ``POST /servers/ID/action``
     asks_to_wait: bool = False  # its request can name a wait in the queue
@@ -66,9 +69,17 @@ _START = _where(
     lambda server: server.footprint is not Footprint.FULL, _starts(CLAIM_AND_START, repeatable=True), _starts("start")
 )
 _START_WITHOUT_GPUS = replace(_starts(CLAIM_AND_START, conditions=(needs.lacks_gpus,)), without_gpus=True)
+_JOB_RULE = "jetbridge:servers:job:run"
+_RUN_JOB = _where(
+    lambda server: server.footprint is not Footprint.FULL,
+    replace(_starts(CLAIM_AND_START, rule=_JOB_RULE), runs_job=True),
+    replace(_starts("start", rule=_JOB_RULE, host=Host.UP), runs_job=True),
+)
 _RELEASE = _starts(STOP_AND_RELEASE, conditions=(needs.has_run, needs.has_host, needs.is_not_running))
 _STOP = _where(
-    lambda server: server.launched_at and (releases_on_stop(server.flavor) or server.is_released),
+    lambda server: (
+        server.launched_at and (releases_on_stop(server.flavor) or server.is_released or server.has_open_job)
+    ),
     Action(replace(POWER["stop"].needs, overlap=Overlap.NONE), states.STOP, STOP_AND_RELEASE),
     _starts("stop"),
 )
@@ -112,6 +123,7 @@ ACTIONS: Mapping[str, Action] = {
     # In the order of the console's menu.
     "start": _offer(_START, "os-start", "jetbridge:start", "jetbridge:startOnHost", asks_to_wait=True),
     "start-without-gpus": _offer(_START_WITHOUT_GPUS, "jetbridge:startWithoutGpus", asks_to_wait=True),
+    RUN_JOB: _offer(_RUN_JOB),
     "cancel": _offer(Action(replace(AT_ANY_TIME, rule="jetbridge:queue:cancel"), cancels=True)),
     "release": _offer(_RELEASE, "jetbridge:release"),
     "stop": _offer(_STOP, "os-stop"),

@@ -25,6 +25,7 @@ from jetbridge.virt.connection import (
     HypervisorVersion,
     NetworkInfo,
 )
+from jetbridge.virt.console_lines import lines_with
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
 from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders, untraversable_parent
 from jetbridge.virt.guest.definition import memory_of
@@ -468,6 +469,9 @@ class LibvirtConnection:
                 )
                 raise HypervisorError(operation=f"console_log {domain}", host=self._host, reason=reason) from error
         return content
+
+    def console_lines(self, domain: str, prefix: str) -> bytes:
+        return lines_with(self.console_log(domain), prefix)
 
     # --- events ---
 

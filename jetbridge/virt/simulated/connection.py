@@ -16,12 +16,14 @@ from jetbridge.numa.preference import NodePreference
 from jetbridge.pci.iommu import is_vfio
 from jetbridge.virt.capabilities import host_resources
 from jetbridge.virt.connection import DiskRequest, DomainInfo, HypervisorEvent, HypervisorVersion, NetworkInfo
+from jetbridge.virt.console_lines import lines_with
 from jetbridge.virt.device_state import DeadFunctions
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
 from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders
 from jetbridge.virt.guest.tuning import tuned
 from jetbridge.virt.guest.volumes import volumes_of
-from jetbridge.virt.simulated import mdevs
+from jetbridge.virt.in_guest.recipe_script import GuestJob
+from jetbridge.virt.simulated import jobs, mdevs
 from jetbridge.virt.simulated.consoles import SimulatedConsoles
 from jetbridge.virt.simulated.dhcp import SimulatedDhcp
 from jetbridge.virt.simulated.disks import SimulatedDisks, image_size, set_size
@@ -196,8 +198,19 @@ class SimulatedConnection:
             domain.live_xml = as_text(live)
             domain.state = "running"
             self._write_console(name, boot_messages(document, live, self._machine.parts()), new=True)
+            if job := self._job_of(domain):
+                self._write_console(name, jobs.lines_at_boot(job))
+                self._machine.store.journal({"call": "run-job", "domain": name, "job": job.id})
             self._assign(state, domain, uses)
         self._machine.emit(HypervisorEvent("domain-started", name))
+
+    def _job_of(self, domain: Domain) -> GuestJob | None:
+        """Return the job on the config drive of a running guest."""
+        xml, name = domain.live_xml or "", self.disks.config_drive_name
+        if name not in xml:
+            return None
+        files = (Path(each.get("file", "")) for each in parse_xml(xml).findall("devices/disk/source"))
+        return next((jobs.job_in(each) for each in files if each.name == name), None)
 
     def _tuning_error(self, name: str) -> str | None:
         """Return the fleet file's failure of a start with tuning, if it has one."""
@@ -448,6 +461,9 @@ class SimulatedConnection:
             except FileNotFoundError:
                 return b""
 
+    def console_lines(self, domain: str, prefix: str) -> bytes:
+        return lines_with(self.console_log(domain), prefix)
+
     # --- events, and hardware that changes ---
 
     def subscribe(self, listener: Callable[[HypervisorEvent], None]) -> None:
@@ -505,6 +521,8 @@ class SimulatedConnection:
             domain = self._machine.state.domains.get(name)
             if domain is None or not domain.running:
                 return False
+            if console_text == POWER_DOWN and (job := self._job_of(domain)):
+                self._write_console(name, jobs.lines_at_shutdown(job))
             with self._machine.changing() as state:
                 self._release(state, domain, list(domain.held))
                 domain.state, domain.live_xml, domain.id, domain.mdevs = "shutoff", None, None, []

@@ -56,6 +56,8 @@ ROWS = [
     Row(f"DELETE {J}/servers/<server>/cds", WRITE),
     Row(f"PUT {J}/servers/<server>/root-disk", (401, 403, 404, 403, OK), {"size_gb": 20}),
     Row(f"POST {J}/servers/<server>/tunnels", (401, 403, 404, OK, 403), {"port": 22}),
+    Row(f"POST {J}/servers/<server>/job", (401, 403, 404, OK, 403), {"command": ["true"]}, ok=409),
+    Row(f"GET {J}/servers/<server>/job", (401, OK, 404, OK, 403), ok=404),
     Row(f"GET {J}/queue", ANY_USER),
     Row(f"DELETE {J}/queue/<server>", WRITE, ok=409),
     Row(f"GET {J}/deadlines", ANY_USER),

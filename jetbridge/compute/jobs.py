@@ -1,0 +1,177 @@
+"""Follows a server's job from the start that delivers it to its result, and then has the server released.
+
+A start erases the console's log, and a move leaves it behind. So each stop and each start first reads the job's report.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Iterable
+from dataclasses import replace
+from functools import partial
+
+from jetbridge.compute import store
+from jetbridge.compute.devices.base import FollowUp
+from jetbridge.compute.holders import RUNNING
+from jetbridge.compute.host import AgentHost, log_fields
+from jetbridge.db import jobs, operations, servers
+from jetbridge.db.connection import Connection
+from jetbridge.errors import BuildAborted, Conflict, JetbridgeError, NotSupported, ServerNotFound
+from jetbridge.model import job_report
+from jetbridge.model.context import RequestContext
+from jetbridge.model.eviction import Eviction
+from jetbridge.model.job import Cause, JobState, ServerJob, after_report, cut_short, overdue_start
+from jetbridge.model.job_report import JobReport
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import Server, TaskState
+from jetbridge.steps import evictions, workflows
+from jetbridge.steps.jobs import cause_of
+from jetbridge.virt.in_guest.recipe_script import GuestJob
+
+logger = logging.getLogger(__name__)
+
+
+def is_supported(host: AgentHost, server: Server) -> bool:
+    """Return whether the host can follow a job. An older joined agent cannot."""
+    try:
+        host.connection.console_lines(server.folder, job_report.PREFIX)
+    except NotSupported:
+        return False
+    except JetbridgeError as error:  # a start creates the log anew
+        logger.info("Could not read the console of server %s: %s", server.uuid, error)
+    return True
+
+
+def before_start(host: AgentHost, context: RequestContext, server: Server) -> ServerJob | None:
+    """Return the job as it is for this start. The job's own request delivers it or fails, and any other ends it."""
+    host.follow_ups.add(FollowUp.CONSOLES)
+    job = after_stop(host, context, server)
+    if job is None or job.request_id != context.request_id:
+        return job
+    if not job.is_due(context.request_id):
+        raise BuildAborted("The server is not started again, because its job has already begun")
+    if not is_supported(host, server):
+        _change(host, server, lambda job: replace(job, cause=Cause.OLD_AGENT.value))
+        raise Conflict("Jetbridge on the server's host is too old for jobs. An administrator must upgrade it")
+    return _change(host, server, lambda job: replace(job, state=JobState.STARTING, may_be_on_drive=True, cause=None))
+
+
+def for_drive(host: AgentHost, context: RequestContext, server: Server) -> GuestJob | None:
+    """Return the job that belongs on a config drive which this request writes."""
+    job = server.job
+    if job is None or job.state is not JobState.STARTING or job.request_id != context.request_id:
+        return None
+    with host.database.read() as conn:
+        texts = jobs.texts(conn, server.uuid)
+    if texts is None:
+        raise ServerNotFound(server=server.uuid)
+    return GuestJob(job.id, texts.command)
+
+
+def record_clean_drive(host: AgentHost, server: Server) -> None:
+    _change(host, server, lambda job: replace(job, may_be_on_drive=False))
+
+
+def after_stop(host: AgentHost, context: RequestContext, seen: Server) -> ServerJob | None:
+    """Record how the job of a guest that is off has ended, and return it. Its own start may retry if it has not begun."""
+    if not seen.has_open_job:
+        return seen.job
+    server = store.server(host, seen.uuid)
+    if server is None or (job := server.job) is None or not job.is_in_guest:
+        return server.job if server else None
+    try:
+        report = _report(host, seen, job)
+    except JetbridgeError as error:  # the stop must go on
+        _warn(server, error)
+        report = JobReport(job_report.RUNNING)  # it may have begun, so it must not be delivered again
+    if report is None and job.is_due(context.request_id):
+        return job
+    with host.database.read() as conn:
+        unfinished = operations.unfinished(conn, instance_uuid=server.uuid)
+    causes = (cause_of(job, each) for each in unfinished if each.fields.request_id == context.request_id)
+    return _record(host, server, report, next(causes, Cause.CRASH))
+
+
+def check(host: AgentHost, placed: Iterable[Server]) -> bool:
+    """Record the guests' reports, and release the servers whose jobs have ended. Return whether any must be watched."""
+    watched = [each for each in placed if each.job and each.job.is_open and each.job.state is not JobState.QUEUED]
+    for server in watched:
+        if server.task_state is not None:
+            continue
+        try:
+            with host.locks.try_hold(server.uuid) as free:
+                release = _check(host, server.uuid) if free else None
+        except JetbridgeError as error:
+            _warn(server, error)
+            continue
+        if release is not None:
+            workflows.announce(host.bus, release.fields.caller, release, host.source)
+    return any(each.task_state is not TaskState.DELETING for each in watched)
+
+
+def _check(host: AgentHost, uuid: str) -> Operation | None:
+    server = store.server(host, uuid)
+    if server is None or server.host != host.name or server.task_state is not None:
+        return None
+    job = server.job
+    if job is not None and job.is_in_guest:
+        job = _follow(host, server, job)
+    if job is None or not job.has_ended:
+        return None
+    return host.database.write(partial(_begin_release, host, uuid))
+
+
+def _follow(host: AgentHost, server: Server, job: ServerJob) -> ServerJob | None:
+    info = host.connection.domain_by_uuid(server.uuid)  # first, so that the log of a guest that is off is complete
+    report, ending = _report(host, server, job), None
+    if info is None or info.state not in RUNNING:
+        ending = Cause.GUEST if info is not None and info.powered_off else Cause.CRASH
+    elif report is None:
+        ending = overdue_start(job, server.recipe_report, host.now())
+    if ending is None and after_report(job, report, Cause.GUEST, host.now()) == job:
+        return job
+    return _record(host, server, report, ending)
+
+
+def _begin_release(host: AgentHost, uuid: str, conn: Connection) -> Operation | None:
+    server = servers.get(conn, uuid, deleted_too=True)
+    return evictions.evict(conn, server, Eviction.JOB, host.settings) if server.outlives_job else None
+
+
+def _report(host: AgentHost, server: Server, job: ServerJob) -> JobReport | None:
+    lines = host.connection.console_lines(server.folder, f"{job_report.PREFIX} {job.id} ")
+    return job_report.read_report(lines, job.id)
+
+
+def _record(host: AgentHost, server: Server, report: JobReport | None, ending: Cause | None) -> ServerJob | None:
+    """Store a report. With ``ending``, no further one can come."""
+    now = host.now()
+
+    def change(job: ServerJob) -> ServerJob:
+        job = after_report(job, report, ending or Cause.GUEST, now)
+        return cut_short(job, ending, now) if ending else job
+
+    log = job_report.log_text(report.log) if report and report.state != job_report.RUNNING else None
+    return _change(host, server, change, log)
+
+
+def _change(
+    host: AgentHost, seen: Server, change: Callable[[ServerJob], ServerJob], log: str | None = None
+) -> ServerJob | None:
+    def write(conn: Connection) -> ServerJob | None:
+        stored = servers.get(conn, seen.uuid, deleted_too=True).job
+        if stored is None or seen.job is None or stored.id != seen.job.id:
+            return stored
+        job = change(stored)
+        if stored.has_ended and job.state is not stored.state:  # the conductor has given up on this host
+            raise Conflict(f"The job of server {seen.uuid} has ended meanwhile")
+        jobs.save(conn, seen.uuid, job)
+        if log is not None:
+            jobs.save_log(conn, seen.uuid, log)
+        return job
+
+    return host.database.write(write)
+
+
+def _warn(server: Server, error: JetbridgeError) -> None:
+    logger.warning("Could not follow the job of server %s: %s", server.uuid, error, extra=log_fields(None, server.uuid))

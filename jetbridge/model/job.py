@@ -1,0 +1,153 @@
+"""A server's job: one command that its guest runs at its turn, after which the server is released. Pure.
+
+    queued ─> starting ─> running ─> succeeded, failed or interrupted
+       └─────────┴─> not_run
+
+A restore of the database makes each of the first three ``unknown``. The command and the log are stored apart, so that
+nothing that shows or logs a server has them.
+"""
+
+from __future__ import annotations
+
+import enum
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from jetbridge.model import job_report
+from jetbridge.model.job_report import JobReport
+from jetbridge.model.recipe_report import FIRST_LINE_WITHIN, NEXT_LINE_WITHIN, RecipeReport
+from jetbridge.sentences import Sentence
+
+SHUTDOWN_SECONDS = 60
+"""What a guest needs to let its job save, to report and to power off."""
+
+
+class JobState(enum.StrEnum):
+    QUEUED = "queued"
+    STARTING = "starting"  # it is on the config drive, and the guest boots
+    RUNNING = "running"
+    SUCCEEDED = "succeeded"
+    FAILED = "failed"
+    INTERRUPTED = "interrupted"
+    NOT_RUN = "not_run"
+    UNKNOWN = "unknown"
+
+
+class Cause(enum.StrEnum):
+    """Why the service ended a job. A guest that does not run its job names a cause of ``job_report`` instead."""
+
+    TIME_LIMIT = "time-limit"
+    RESERVATION = "reservation"
+    PREEMPTION = "preemption"
+    IDLE = "idle-limit"
+    CANCELLED = "cancelled"
+    REBOOT = "reboot"
+    MOVE = "move"
+    DISK_RESTORED = "disk-restored"
+    GUEST = "guest"
+    CRASH = "crash"
+    HOST_LOST = "host-lost"
+    WAIT_ENDED = "wait-ended"
+    NO_ROOM = "no-room"
+    START_FAILED = "start-failed"
+    OLD_AGENT = "old-agent"
+    NO_REPORT = "no-report"
+    STALLED = "stalled"
+
+
+_REASONS: dict[str, str] = {
+    Cause.TIME_LIMIT: "The server's time limit was reached",
+    Cause.RESERVATION: "The server's reservation ended",
+    Cause.PREEMPTION: "The server gave way to a request with priority, and has not returned to the queue",
+    Cause.IDLE: "The server was stopped, because it was idle",
+    Cause.CANCELLED: "It was cancelled",
+    Cause.REBOOT: "The server was rebooted",
+    Cause.MOVE: "The server had to move to another host",
+    Cause.DISK_RESTORED: "The server's disk was restored",
+    Cause.GUEST: "The guest was shut down or rebooted, or the job was stopped inside it",
+    Cause.CRASH: "The guest crashed, or its host was restarted",
+    Cause.HOST_LOST: "The server's host went down",
+    Cause.WAIT_ENDED: "Its wait in the queue ended before its turn came",
+    Cause.NO_ROOM: "No host had room for the server",
+    Cause.START_FAILED: "The server could not be started",
+    Cause.OLD_AGENT: "Jetbridge on the server's host is too old for jobs. An administrator must upgrade it",
+    Cause.NO_REPORT: "The guest reported nothing for 20 minutes. A job needs a cloud image with cloud-init and systemd",
+    Cause.STALLED: "The guest's user data or a recipe made no progress for an hour",
+}
+_LOSE_THE_REPORT = (Cause.CRASH, Cause.HOST_LOST, Cause.DISK_RESTORED)
+"""After these, a guest may have begun its job unseen."""
+
+
+@dataclass(frozen=True)
+class ServerJob:
+    """Only the start or create with ``request_id`` may put the job on the config drive.
+
+    A job ``is_open`` until its server has been released, which follows its end.
+    """
+
+    id: str
+    request_id: str
+    submitted_at: datetime
+    state: JobState = JobState.QUEUED
+    is_open: bool = True
+    may_be_on_drive: bool = False
+    started_at: datetime | None = None
+    ended_at: datetime | None = None
+    exit_code: int | None = None
+    cause: str | None = None
+
+    @property
+    def has_ended(self) -> bool:
+        return self.ended_at is not None
+
+    @property
+    def is_in_guest(self) -> bool:
+        return self.state in (JobState.STARTING, JobState.RUNNING)
+
+    def is_due(self, request_id: str) -> bool:
+        """Return whether this request may still start a guest with the job."""
+        return request_id == self.request_id and self.state in (JobState.QUEUED, JobState.STARTING)
+
+    @property
+    def sentence(self) -> Sentence:
+        reason = None
+        if self.has_ended and self.cause is not None:
+            reason = _REASONS.get(self.cause) or job_report.explain(self.cause).rstrip(".")
+        return Sentence.of(f"job.{self.state}", exit_code=self.exit_code, reason=reason)
+
+
+def after_report(job: ServerJob, report: JobReport | None, cause: Cause, now: datetime) -> ServerJob:
+    """Return the job as its guest has reported it. ``cause`` explains an interruption."""
+    if report is None or not job.is_in_guest:
+        return job
+    if report.state == job_report.NOT_RUN:
+        return replace(job, state=JobState.NOT_RUN, cause=report.cause, started_at=None, ended_at=now)
+    job = replace(job, state=JobState.RUNNING, started_at=job.started_at or now)
+    if report.state == job_report.EXITED:
+        state = JobState.FAILED if report.exit_code else JobState.SUCCEEDED
+        return replace(job, state=state, exit_code=report.exit_code, ended_at=now)
+    return cut_short(job, cause, now) if report.state == job_report.INTERRUPTED else job
+
+
+def cut_short(job: ServerJob, cause: Cause, now: datetime) -> ServerJob:
+    """End a job that has no result, and can no longer get one. A queued job keeps the cause of its host's refusal."""
+    if job.has_ended:
+        return job
+    may_have_run = job.state is JobState.RUNNING or (job.is_in_guest and cause in _LOSE_THE_REPORT)
+    state = JobState.INTERRUPTED if may_have_run else JobState.NOT_RUN
+    return replace(job, state=state, cause=job.cause or cause.value, ended_at=now)
+
+
+def overdue_start(job: ServerJob, boot: RecipeReport | None, now: datetime) -> Cause | None:
+    """Return why a guest is no longer expected to start its job, or None."""
+    if job.state is not JobState.STARTING or boot is None:
+        return None
+    limit, cause = (NEXT_LINE_WITHIN, Cause.STALLED) if boot.results else (FIRST_LINE_WITHIN, Cause.NO_REPORT)
+    return cause if now - boot.changed_at >= limit else None
+
+
+def after_restore(job: ServerJob, now: datetime) -> ServerJob:
+    """Since the backup the job may have run, and its owner may have started the server again. So nothing is stopped."""
+    if not job.has_ended:
+        job = replace(job, state=JobState.UNKNOWN, cause=None, ended_at=now)
+    return replace(job, is_open=False, may_be_on_drive=True)

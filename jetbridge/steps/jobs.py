@@ -1,0 +1,96 @@
+"""Ties a job to its server's actions: it begins with a start or a create, and closes when the server is released."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from uuid import uuid4
+
+from jetbridge.db import jobs, notices, servers
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.model import states
+from jetbridge.model.context import RequestContext
+from jetbridge.model.eviction import GUEST_USER, Eviction
+from jetbridge.model.failure import NO_ROOM, failure_code
+from jetbridge.model.job import Cause, JobState, ServerJob, after_restore, cut_short
+from jetbridge.model.notice import Kind, for_owner
+from jetbridge.model.operation import Operation
+from jetbridge.model.server import Server
+from jetbridge.model.workflow import WORKFLOWS, is_deleting
+
+_BY_FAILURE = {"queue.cancelled": Cause.CANCELLED, "queue.expired": Cause.WAIT_ENDED, NO_ROOM: Cause.NO_ROOM}
+_BY_USER: dict[str, Cause] = {
+    Eviction.TIME_LIMIT: Cause.TIME_LIMIT,
+    Eviction.RESERVATION: Cause.RESERVATION,
+    Eviction.PREEMPTION: Cause.PREEMPTION,
+    Eviction.IDLE: Cause.IDLE,
+    GUEST_USER: Cause.GUEST,
+}
+_BY_ACTION = {
+    states.HARD_REBOOT.name: Cause.REBOOT,
+    states.START.name: Cause.CRASH,  # the guest was off, and its host had not yet noticed
+    states.MIGRATE.name: Cause.MOVE,
+    states.EVACUATE.name: Cause.HOST_LOST,
+    states.RECOVER.name: Cause.DISK_RESTORED,
+}
+
+
+def submit(conn: Connection, context: RequestContext, server: Server, command: Sequence[str]) -> None:
+    """Store a job, in the transaction that queues the request's start or create."""
+    is_stale = server.job is not None and server.job.may_be_on_drive
+    job = ServerJob(str(uuid4()), context.request_id, utcnow(), may_be_on_drive=is_stale)
+    jobs.create(conn, server.uuid, job, command)
+
+
+def cause_of(job: ServerJob, operation: Operation) -> Cause:
+    """Return why this operation ends the job."""
+    details = operation.fields
+    if details.request_id == job.request_id:
+        return _BY_FAILURE.get(failure_code(WORKFLOWS[operation.kind], details), Cause.START_FAILED)
+    if details.caller.is_admin and details.caller.user in _BY_USER:  # a member may have such a name
+        return _BY_USER[details.caller.user]
+    return _BY_ACTION.get(details.action, Cause.CANCELLED)
+
+
+def action_ended(conn: Connection, seen: Server, operation: Operation) -> bool:
+    """End a job whose start has failed, and close one whose server now holds nothing.
+
+    Return whether the job's notice says all that there is to say about the action.
+    """
+    if not seen.has_open_job or is_deleting(seen):
+        return False
+    server, details = servers.get(conn, seen.uuid), operation.fields
+    if (job := server.job) is None or not job.is_open:
+        return False
+    is_own = details.request_id == job.request_id
+    has_failed_build = is_own and server.launched_at is None
+    has_given_back = server.is_released or server.host is None
+    if job.state is JobState.QUEUED and not is_own:  # a change of a server that waits
+        return False
+    cause = Cause.HOST_LOST if operation.step == "abandon" else cause_of(job, operation)
+    if has_given_back or has_failed_build:
+        _close(conn, server, cut_short(job, cause, utcnow()))
+        return is_own or details.caller.user in (*Eviction, GUEST_USER)
+    if job.state is JobState.QUEUED:  # the server had kept its devices, and its host now releases it
+        jobs.save(conn, server.uuid, cut_short(job, cause, utcnow()))
+    return False
+
+
+def record_restore(conn: Connection) -> None:
+    """Close the jobs of a restored database, so that none starts and none stops its server."""
+    for server in servers.get_many(conn, jobs.server_uuids(conn)).values():
+        assert server.job is not None
+        restored = after_restore(server.job, utcnow())
+        if server.job.has_ended:
+            jobs.save(conn, server.uuid, restored)
+        else:
+            _close(conn, server, restored)
+
+
+def _close(conn: Connection, server: Server, job: ServerJob) -> None:
+    jobs.save(conn, server.uuid, replace(job, is_open=False))
+    sentence = job.sentence.with_fields(remedy="job_log" if job.started_at else None)
+    if server.launched_at is None and job.state is not JobState.UNKNOWN:
+        sentence = sentence.with_fields(remedy="recreate")
+    notices.add(conn, for_owner(server, Kind.JOB_ENDED, sentence, utcnow(), job.id))

@@ -1,0 +1,35 @@
+"""A server's latest job."""
+
+from typing_extensions import TypedDict
+
+
+class JobView(TypedDict):
+    id: str
+    state: str
+    """``queued``, ``starting``, ``running``, ``succeeded``, ``failed``, ``interrupted``, ``not_run`` or ``unknown``."""
+    ended: bool
+    holds_server: bool
+    """True until the job has ended and its server has been stopped. Only then can the next job be submitted."""
+    exit_code: int | None
+    cause: str | None
+    """The code of the reason why it was interrupted or not run."""
+    message: str
+    submitted_at: str | None
+    started_at: str | None
+    ended_at: str | None
+
+
+class JobDetail(JobView):
+    """A job with the fields that only its project sees."""
+
+    command: list[str]
+    log: str | None
+    """The last 16 KiB of its output, without control characters. The guest sends them when the job ends."""
+    log_path: str
+    """The whole log in the guest."""
+    grace_seconds: int
+    """The time between SIGTERM and the job's forced end."""
+
+
+class JobResult(TypedDict):
+    job: JobDetail

@@ -1,0 +1,39 @@
+"""What a simulated guest does with the job on its config drive.
+
+It executes nothing. ``sleep`` runs until the guest stops, ``false`` fails, and any other command succeeds at once.
+It keeps no marker on its disk, so the journal's ``run-job`` shows every start that carried a job.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+from pathlib import Path
+
+from jetbridge.model import job_report, recipe_report
+from jetbridge.model.job_report import JobReport, report_lines
+from jetbridge.virt.in_guest import recipe_script
+from jetbridge.virt.in_guest.recipe_script import GuestJob
+
+_LOG = b"This guest is simulated, so it executed nothing.\n"
+
+
+def job_in(drive: Path) -> GuestJob | None:
+    try:
+        script = json.loads(drive.read_text())["files"][recipe_script.PATH]
+    except (OSError, ValueError, KeyError):
+        return None
+    return recipe_script.job_on(base64.b64decode(script))
+
+
+def lines_at_boot(job: GuestJob) -> str:
+    lines = report_lines(job.id, JobReport(job_report.RUNNING))
+    if job.command[0] != "sleep":
+        lines += report_lines(job.id, JobReport(job_report.EXITED, int(job.command[0] == "false"), log=_LOG))
+    return f"\n{recipe_report.PREFIX} {recipe_report.BOOT}=done;\n{lines.decode()}"
+
+
+def lines_at_shutdown(job: GuestJob) -> str:
+    if job.command[0] != "sleep":
+        return ""
+    return report_lines(job.id, JobReport(job_report.INTERRUPTED, log=_LOG)).decode()

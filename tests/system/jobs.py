@@ -1,0 +1,74 @@
+"""Helpers for tests of jobs. A simulated guest runs ``sleep`` until it stops, and its host's journal has each run."""
+
+import base64
+import json
+from collections import Counter
+
+from tests.system.moves import Guest
+from tests.system.notices import Notices
+
+
+def runs(cloud):
+    """Count, by job ID, the guests that have booted with the job on their drive."""
+    lines = (line for path in cloud.state.glob("sim/*/journal.jsonl") for line in path.read_text().splitlines())
+    return Counter(json.loads(line)["job"] for line in lines if '"run-job"' in line and line.endswith("}"))
+
+
+def job_path(server):
+    return f"/jetbridge/v1/servers/{server}/job"
+
+
+def print_result(console, job_id, result, log=b""):
+    lines = [f"log 0 {base64.b64encode(log).decode()}", result]
+    with console.open("a") as file:
+        file.writelines(f"\r\njetbridge-job: {job_id} {line};\r\n" for line in lines)
+
+
+class Jobs(Notices):
+    def stopped(self, flavor, user="ana", **more):
+        """Return a new server that is stopped and released."""
+        guest = Guest(self.cloud, self.run(flavor, user, **more))
+        for action in ("os-stop", "jetbridge:release"):
+            self.ok("POST", f"/servers/{guest.id}/action", {action: None}, user)
+            guest.wait_stable()
+        return guest.id
+
+    def submit(self, server, *command, user="ana", **more):
+        return self.send("POST", job_path(server), {"command": command, **more}, user)
+
+    def launch_job(self, flavor, *command, user="ana", **more):
+        server = {"name": "s", "flavorRef": flavor, "imageRef": self.image, "networks": "none", **more}
+        body = {"server": server, "jetbridge:job": {"command": command}}
+        return self.ok("POST", "/servers", body, user)["server"]["id"]
+
+    def sleeping(self, specs, **more):
+        """Return a new server whose job runs."""
+        server = self.launch_job(self.flavor(specs), "sleep", "infinity", **more)
+        self.cloud.until(lambda: self.job(server)["state"] == "running", "the job runs", lambda: self.view(server))
+        return server
+
+    def view(self, server):
+        return self.ok("GET", f"/jetbridge/v1/servers/{server}")["server"]
+
+    def job(self, server, user="ana"):
+        return self.ok("GET", job_path(server), user=user)["job"]
+
+    def console(self, server):
+        return Guest(self.cloud, server).disk.with_name("console.log")
+
+    def domain(self, server):
+        return self.cloud.domains(self.view(server)["host"])[self.view(server)["domain"]]
+
+    def outcome(self, server):
+        """Wait for the job's end, check that its guest is off and holds nothing, and return its state and cause."""
+        self.cloud.until(
+            lambda: not self.view(server)["job"]["holds_server"], "the job has ended", lambda: self.view(server)
+        )
+        view = self.view(server)
+        assert (view["task_state"], view["held_as"]) == (None, [])
+        if view["host"]:
+            assert (view["footprint"], self.domain(server)["state"]) == ("disks_only", "shutoff")
+        return view["job"]["state"], view["job"]["cause"]
+
+    def run_count(self, server):
+        return runs(self.cloud)[self.view(server)["job"]["id"]]
