@@ -29,6 +29,7 @@ from jetbridge.model.server import Server
 from jetbridge.pci.device import Condition
 from jetbridge.rpc.replies import KeptDevices
 from jetbridge.sentences import Sentence
+from jetbridge.steps import outage_notices
 from jetbridge.steps.notice_events import LOCK
 
 logger = logging.getLogger(__name__)
@@ -88,6 +89,9 @@ class FaultWatch:
             has_open = any(each.kind in kinds for each in notices.open_faults(conn))
         if has_open or any(found.values()):
             self.services.database.write(partial(_record, found, now))
+        if Kind.HOST_DOWN in kinds:
+            down_hosts = [each.name for each in found[Kind.HOST_DOWN]]
+            outage_notices.review(self.services.database, down_hosts, self.services.settings.service_down_time)
 
     def _down_hosts(self, conn: Connection) -> Iterator[Fault]:
         """Yield the hosts that were down in the last check too. A restart of an agent or of the service is no fault."""

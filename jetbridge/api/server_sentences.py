@@ -1,6 +1,6 @@
 """Finds the sentence that says why a server waits, is stopped or has failed, with advice that its reader can follow.
 
-A list costs the same few statements whatever its length, and none if all its servers just run. The functions that take
+A list costs the same few statements whatever its length. The functions that take
 ``services`` ask the scheduler, so call them outside any transaction.
 """
 
@@ -12,15 +12,18 @@ from datetime import datetime
 
 from jetbridge.api import shortages
 from jetbridge.api.jetbridge.device_names import DeviceNames
+from jetbridge.api.jetbridge.names import Names
 from jetbridge.api.services import ApiServices
-from jetbridge.db import actions, queue, request_specs, restore_holds
+from jetbridge.db import actions, choices, queue, request_specs, restore_holds
 from jetbridge.db import services as agents
 from jetbridge.db.actions import Action
 from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
 from jetbridge.db.queue import QueuedRequest
 from jetbridge.errors import JetbridgeError
 from jetbridge.model import states
 from jetbridge.model.admission import Facts, followable
+from jetbridge.model.causes import named
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import GUEST_USER, Eviction
 from jetbridge.model.failure import NO_ROOM
@@ -31,6 +34,7 @@ from jetbridge.model.waiting import longest_wait
 from jetbridge.rpc.replies import QueuePlace
 from jetbridge.sentences import Sentence
 from jetbridge.steps import admission, waiting
+from jetbridge.steps.outage_notices import HOST_DOWN
 
 logger = logging.getLogger(__name__)
 
@@ -57,12 +61,27 @@ Places = Mapping[str, tuple[int, QueuePlace]]
 """The position and forecast of each waiting request, by server."""
 
 
-def of_servers(services: ApiServices, context: RequestContext, servers: Sequence[Server]) -> dict[str, Sentence]:
-    """Return the sentences by UUID. A server that runs has none, and neither has one that its owner has stopped."""
+def of_servers(
+    services: ApiServices, context: RequestContext, names: Names, servers: Sequence[Server]
+) -> dict[str, Sentence]:
+    """Return the sentences by UUID. While its host is up, a server that runs or that its owner has stopped has none."""
+    with services.database.read() as conn:
+        down = down_hosts(conn, servers, services.settings.service_down_time)
+    found = {each.uuid: HOST_DOWN for each in servers if each.host in down and not each.deleted}
     busy = [each.uuid for each in servers if each.task_state is not None and not each.deleted]
     resting = [each for each in servers if each.task_state is None and each.vm_state in _WAY_BACK]
-    found = _of_busy_servers(services, context, busy) if busy else {}
-    return found | (_of_resting_servers(services, context, resting) if resting else {})
+    found |= _of_busy_servers(services, context, busy) if busy else {}
+    found |= _of_resting_servers(services, context, resting, down) if resting else {}
+    if not any("by_id" in each.fields for each in found.values()):
+        return found
+    with services.database.read() as conn:
+        shows_names = context.is_admin or choices.shows_names(conn)
+    return {uuid: named(each, context.project, names.user, across_projects=shows_names) for uuid, each in found.items()}
+
+
+def down_hosts(conn: Connection, servers: Sequence[Server], down_time: int) -> set[str]:
+    hosts = {each.host for each in servers if each.host}
+    return hosts - {name for name, each in agents.computes(conn, hosts).items() if each.is_alive(utcnow(), down_time)}
 
 
 def of_action(action: Action, server: Server) -> Sentence | None:
@@ -76,7 +95,10 @@ def of_action(action: Action, server: Server) -> Sentence | None:
     else:
         code = "stopped.admin" if action.by_admin or action.project_id != server.project_id else "stopped.colleague"
     paused, released = action.action == states.PAUSE.name, action.action == states.STOP_AND_RELEASE.name
-    return Sentence.of(code, at=action.start_time, paused=paused, released=released)
+    sentence = Sentence.of(code, at=action.start_time, paused=paused, released=released)
+    if code in _FORCED_STOPS.values():
+        return sentence
+    return sentence.with_fields(by_id=action.user_id, by_project=action.project_id)
 
 
 def of_request(listed: QueuedRequest, places: Places, names: DeviceNames) -> Sentence:
@@ -118,19 +140,21 @@ def _of_busy_servers(services: ApiServices, context: RequestContext, uuids: list
     return {each.spec.instance_uuid: of_request(each, places, names) for each in listed}
 
 
-def _of_resting_servers(services: ApiServices, context: RequestContext, servers: list[Server]) -> dict[str, Sentence]:
+def _of_resting_servers(
+    services: ApiServices, context: RequestContext, servers: list[Server], down: set[str]
+) -> dict[str, Sentence]:
     with services.database.read() as conn:
         latest = actions.latest(conn, [each.uuid for each in servers], _DECIDING_ACTIONS)
-        hosts = agents.computes(conn, {each.host for each in servers if each.host})
         holds = restore_holds.of_servers(conn, servers)
         overdue = {  # a server stays overdue only if its eviction has failed
             each.uuid: admission.overdue(conn, each, utcnow())
             for each in servers
             if _is_failed_stop(latest.get(each.uuid))
         }
-    up = {None, *(name for name, each in hosts.items() if each.is_alive(utcnow(), services.settings.service_down_time))}
     facts = {
-        each.uuid: Facts(each, host_is_up=each.host in up, eviction=overdue.get(each.uuid), hold=holds.get(each.uuid))
+        each.uuid: Facts(
+            each, host_is_up=each.host not in down, eviction=overdue.get(each.uuid), hold=holds.get(each.uuid)
+        )
         for each in servers
     }
     causes = {uuid: _cause(each, latest.get(uuid)) for uuid, each in facts.items()}
@@ -151,7 +175,7 @@ def _cause(facts: Facts, action: Action | None) -> Sentence | None:
     """Return why a server does not run, given the last action that could change its state."""
     server = facts.server
     if not facts.host_is_up and server.launched_at is not None:
-        return Sentence.of("unavailable.host_down", own_host=True)
+        return HOST_DOWN
     if facts.hold is not None:
         return Sentence.of("refused.restore_hold")
     if server.paused_on_full_disk:

@@ -20,6 +20,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import operations, servers
 from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.journey.spans import HopTracer
@@ -30,7 +31,7 @@ from jetbridge.placement.client import PlacementClient
 from jetbridge.quota.checks import Quotas
 from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Bus
-from jetbridge.steps import evictions, notice_events, waiting, workflows
+from jetbridge.steps import evictions, notice_events, reservation_notices, waiting, workflows
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer
 from jetbridge.steps.runner import Job, Runner
@@ -125,7 +126,7 @@ class Conductor:
         orphans.delete_allocations(database, self.placement)
         if not starting:
             self.enforce_deadlines()
-            notice_events.announce_reservations(database)
+            reservation_notices.announce(database)
 
     def enforce_deadlines(self) -> None:
         """Release or shelve the servers whose reservation or time limit has ended."""
@@ -149,7 +150,12 @@ class Conductor:
     def _delete_without_host(self, job: Job) -> None:
         """Delete a server that has no host, or whose host is down. Such a host removes the guest when it returns."""
         uuid = job.server.uuid
-        job.commit(lambda conn: servers.soft_delete(conn, uuid))
+
+        def mark_deleted(conn: Connection) -> None:
+            if servers.soft_delete(conn, uuid):
+                notice_events.server_deleted(conn, job.server, job.context)
+
+        job.commit(mark_deleted)
         if job.server.host is None:
             self.bindings.by(orphans.SOURCE, job.context, uuid).drop(uuid)
             orphans.delete_allocation(self.database, self.placement, job.context, uuid)

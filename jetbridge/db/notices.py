@@ -13,19 +13,21 @@ from jetbridge.db.batches import batches, one_of
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.history import newest_of_servers
 from jetbridge.db.tables import instance_actions, notices
-from jetbridge.model.eviction import Eviction
 from jetbridge.model.notice import KEPT_FOR, KEPT_PER_RECIPIENT, LASTING, Kind, Notice
+from jetbridge.model.server import Server
 
 _n, _a = notices.c, instance_actions.c
 _FOR_ADMINS = _n.project_id.is_(None)
 _IS_OPEN_FAULT = sa.and_(_FOR_ADMINS, _n.seen_at.is_not(None), _n.ended_at.is_(None))
 _OPEN_FAULTS = sa.select(notices).where(_IS_OPEN_FAULT).order_by(_n.id)
 _UNDISPATCHED = sa.select(notices).where(_n.dispatched == sa.false()).order_by(_n.id).limit(sa.bindparam("count"))
-_LAST_REQUESTS = newest_of_servers(instance_actions, ~one_of(_a.user_id, Eviction))
+_IS_OPEN_OUTAGE = sa.and_(_n.kind == Kind.UNREACHABLE.value, _n.ended_at.is_(None))
 
 
 def add(conn: Connection, notice: Notice) -> None:
-    """Store the notice, unless its event has one. Hold a lock on its subject."""
+    """Store the notice, unless its event has one or only its cause would get it. Hold a lock on its subject."""
+    if notice.user_id is not None and not notice.recipients():
+        return
     if not recorded(conn, [notice.event]):
         row = to_row(notices, notice, kind=notice.kind.value, fields=canonical(notice.fields), dispatched=False)
         del row["id"]
@@ -45,27 +47,50 @@ def get(conn: Connection, ids: Collection[int]) -> list[Notice]:
 
 
 def newest(
-    conn: Connection, project_id: str, user_id: str | None, limit: int, *, admins: bool, since: datetime | None = None
+    conn: Connection,
+    project_id: str,
+    user_id: str,
+    limit: int,
+    *,
+    admins: bool,
+    members: Collection[str] | None = None,
+    since: datetime | None = None,
 ) -> list[Notice]:
-    """Return the notices of a user in a project, or with None of the whole project, and optionally the admins'.
+    """Return the notices that may be for a user: their own, and the project's whose owner is none of ``members``.
 
-    ``since`` leaves out the earlier notices of events, but none whose cause may last.
+    ``admins`` adds the faults, and the user's own in other projects. ``since`` leaves out the earlier notices of events,
+    but none whose cause may last.
     """
-    query = sa.select(notices).where(_addressed_to(project_id, user_id, admins))
+    own = sa.or_(_n.user_id == user_id, _n.asker_id == user_id)
+    has_left = sa.false() if members is None else _n.user_id.not_in(sorted(members))
+    chosen = sa.and_(_n.project_id == project_id, sa.or_(own, _n.user_id.is_(None), has_left))
+    query = sa.select(notices).where(sa.or_(chosen, own, _FOR_ADMINS) if admins else chosen)
     if since is not None:
         query = query.where(sa.or_(_n.created_at >= since, one_of(_n.kind, LASTING), _IS_OPEN_FAULT))
     return [_notice(row) for row in conn.execute(query.order_by(_n.id.desc()).limit(limit))]
 
 
-def last_requests(conn: Connection, server_uuids: Collection[str]) -> dict[str, datetime]:
-    """Return when a user last asked for an action on each server."""
-    return {row.instance_uuid: row.start_time for row in _LAST_REQUESTS.among(conn, list(server_uuids))}
+def of_server(conn: Connection, server: Server, kinds: Collection[Kind]) -> list[Notice]:
+    chosen = _n.project_id == server.project_id, _n.subject == server.uuid, one_of(_n.kind, kinds)
+    return [_notice(row) for row in conn.execute(sa.select(notices).where(*chosen).order_by(_n.id))]
 
 
-def dismiss(conn: Connection, ids: Collection[int], project_id: str, user_id: str, *, admins: bool) -> None:
-    for batch in batches(sorted(ids)):
-        chosen = _n.id.in_(batch), _addressed_to(project_id, user_id, admins)
-        conn.execute(notices.update().where(*chosen).values(dismissed=True))
+def open_outages(conn: Connection, server_uuid: str | None = None) -> list[Notice]:
+    """Return the notices that a server's host is down, whose end has not been recorded."""
+    query = sa.select(notices).where(_IS_OPEN_OUTAGE).order_by(_n.id)
+    return [_notice(row) for row in conn.execute(query.where(_n.subject == server_uuid) if server_uuid else query)]
+
+
+def last_requests(conn: Connection, server_uuids: Collection[str], user_id: str) -> dict[str, datetime]:
+    """Return when the user last asked for an action on each server."""
+    rows = newest_of_servers(instance_actions, _a.user_id == user_id).among(conn, list(server_uuids))
+    return {row.instance_uuid: row.start_time for row in rows}
+
+
+def dismiss(conn: Connection, found: Collection[Notice], user_id: str) -> None:
+    """The asker dismisses a notice only for themselves, and any other recipient for all the others."""
+    _update(conn, [each.id for each in found if each.asker_id == user_id], dismissed_by_asker=True)
+    _update(conn, [each.id for each in found if each.asker_id != user_id], dismissed=True)
 
 
 def undispatched(conn: Connection, limit: int) -> list[Notice]:
@@ -100,20 +125,13 @@ def mark_ended(conn: Connection, ids: Collection[int], now: datetime) -> None:
 
 def purge(conn: Connection, now: datetime) -> None:
     """Delete old notices, and each recipient's surplus. One whose cause lasts stays, or it would be recorded again."""
-    is_over = sa.and_(~_IS_OPEN_FAULT, sa.or_(_n.due_at.is_(None), _n.due_at <= now))
+    is_over = sa.and_(~_IS_OPEN_FAULT, ~_IS_OPEN_OUTAGE, sa.or_(_n.due_at.is_(None), _n.due_at <= now))
     conn.execute(notices.delete().where(is_over, _n.created_at < now - KEPT_FOR))
     recipients = sa.select(_n.project_id, _n.user_id).group_by(_n.project_id, _n.user_id)
     for project_id, user_id in conn.execute(recipients.having(sa.func.count() > KEPT_PER_RECIPIENT)).all():
         theirs = _n.project_id == project_id, _n.user_id == user_id
         surplus = sa.select(_n.id).where(*theirs).order_by(_n.id.desc()).offset(KEPT_PER_RECIPIENT).limit(1)
         conn.execute(notices.delete().where(*theirs, is_over, _n.id <= (conn.scalar(surplus) or 0)))
-
-
-def _addressed_to(project_id: str, user_id: str | None, admins: bool) -> sa.ColumnElement[bool]:
-    condition = _n.project_id == project_id
-    if user_id is not None:
-        condition = sa.and_(condition, _n.user_id == user_id)
-    return sa.or_(condition, _FOR_ADMINS) if admins else condition
 
 
 def _update(conn: Connection, ids: Collection[int], **values: Any) -> None:

@@ -173,6 +173,12 @@ def get_many(conn: Connection, uuids: Iterable[str]) -> dict[str, Server]:
     return {uuid: found[uuid] for uuid in wanted if uuid in found}
 
 
+def get_unlocked(conn: Connection, uuids: Iterable[str]) -> dict[str, Server]:
+    """Like ``get_many``, but a writer takes no locks, so it can deadlock with no operation."""
+    query = _select_by_uuids(for_update=False)
+    return {each.uuid: each for batch in batches(list(uuids)) for each in _load(conn, query, {"uuids": list(batch)})}
+
+
 def awaiting_claim(conn: Connection, uuids: Iterable[str]) -> frozenset[str]:
     """Return those of the servers that still await their first claim: not deleted, on no host and being built."""
     return frozenset(row.uuid for row in _AWAITING_CLAIM.among(conn, list(uuids)))

@@ -169,6 +169,12 @@ class Authenticator:
             return self.keystone.user_names.get(user_id)
         return next((each.user_name for each in self.principals() if each.user_id == user_id), None)
 
+    def member_ids(self, project_id: str, max_age: float = 60) -> frozenset[str] | None:
+        """Return the users of a project, or None if Keystone does not say. Call it outside a transaction."""
+        if self.keystone:
+            return self.keystone.member_ids(project_id, max_age)
+        return frozenset(each.user_id for each in self.principals() if each.project_id == project_id)
+
     def cached_principal(self, user: str, password: str) -> Principal | None:
         """Return the user if this password is cached as correct. Does not run bcrypt."""
         if (users := self.users) is None:

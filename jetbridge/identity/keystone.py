@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 from urllib.parse import quote, urlencode
 
@@ -51,6 +53,7 @@ class Keystone:
 
         self.url = public_url(settings)
         self.user_names = NameCache(self._user_name)
+        self._member_ids: dict[str, tuple[float, frozenset[str] | None]] = {}
         self._root = settings.keystone_authtoken_auth_url.rstrip("/").removesuffix("/v3")
         self._session = session.Session(verify=verify(settings, GROUP), timeout=TIMEOUT_SECONDS)
         self._service_user = identity.Password(**{name: getattr(settings, f"{GROUP}_{name}") for name in CREDENTIALS})
@@ -118,11 +121,20 @@ class Keystone:
                 roles[project["id"]] = roles.get(project["id"], frozenset()) | {each["role"]["name"].lower()}
         return roles
 
-    def members(self, project_id: str) -> list[Principal]:
+    def member_ids(self, project_id: str, max_age: float) -> frozenset[str] | None:
+        """Like ``members``, from an answer that is at most ``max_age`` seconds old. None: Keystone does not say."""
+        asked_at, found = self._member_ids.get(project_id, (None, None))
+        if asked_at is None or time.monotonic() - asked_at >= max_age:
+            with suppress(ServiceUnavailable):  # the last answer stays
+                found = frozenset(each.user_id for each in self.members(project_id, NAME_TIMEOUT_SECONDS))
+            self._member_ids[project_id] = time.monotonic(), found
+        return found
+
+    def members(self, project_id: str, timeout: float = TIMEOUT_SECONDS) -> list[Principal]:
         """Return the users who have roles in a project, disabled ones too. Raises ``ServiceUnavailable``."""
         query = urlencode({"scope.project.id": project_id, "effective": "true", "include_names": "true"})
         found: dict[str, Principal] = {}
-        for each in (self._get(f"role_assignments?{query}") or {}).get("role_assignments", ()):
+        for each in (self._get(f"role_assignments?{query}", timeout) or {}).get("role_assignments", ()):
             user, roles = each["user"], frozenset({each["role"]["name"].lower()})
             if user["id"] in found:
                 roles |= found[user["id"]].roles

@@ -1,10 +1,10 @@
-"""A notice: what the owner of a server or a reservation is told, or all admins."""
+"""A notice, and who gets it: whoever loses or gains something that they did not cause. Faults go to all admins."""
 
 from __future__ import annotations
 
 import enum
 import hashlib
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
@@ -20,6 +20,16 @@ class Kind(enum.StrEnum):
     STOP_WARNING = "stop_warning"
     STOPPED = "stopped"
     JOB_ENDED = "job_ended"
+    RESTARTED = "restarted"
+    CHANGED = "changed"
+    DELETED = "deleted"
+    UNREACHABLE = "unreachable"
+    REACHABLE = "reachable"
+    VOLUME_CHANGED = "volume_changed"
+    VOLUME_DELETED = "volume_deleted"
+    QUOTA_CHANGED = "quota_changed"
+    RESERVATION_CHANGED = "reservation_changed"
+    RESERVATION_CANCELLED = "reservation_cancelled"
     RESERVATION_BEGUN = "reservation_begun"
     RESERVATION_AT_RISK = "reservation_at_risk"
     HOST_DOWN = "host_down"
@@ -31,9 +41,26 @@ class Kind(enum.StrEnum):
     RESOLVED = "resolved"
 
 
-OF_SERVERS = (Kind.JOB_ENDED, Kind.STARTED, Kind.WAIT_FAILED, Kind.STOP_WARNING, Kind.STOPPED)
-OF_RESERVATIONS = (Kind.RESERVATION_BEGUN, Kind.RESERVATION_AT_RISK)
-LASTING = (Kind.STOP_WARNING, Kind.RESERVATION_AT_RISK)
+OF_SERVERS = (
+    Kind.STARTED,
+    Kind.WAIT_FAILED,
+    Kind.STOP_WARNING,
+    Kind.STOPPED,
+    Kind.JOB_ENDED,
+    Kind.RESTARTED,
+    Kind.CHANGED,
+    Kind.DELETED,
+    Kind.UNREACHABLE,
+    Kind.REACHABLE,
+)
+OF_RESERVATIONS = (
+    Kind.RESERVATION_BEGUN,
+    Kind.RESERVATION_AT_RISK,
+    Kind.RESERVATION_CHANGED,
+    Kind.RESERVATION_CANCELLED,
+)
+OF_VOLUMES = (Kind.VOLUME_CHANGED, Kind.VOLUME_DELETED)
+LASTING = (Kind.UNREACHABLE, Kind.STOP_WARNING, Kind.RESERVATION_AT_RISK)
 """The owners' notices that describe a state. The others report an event."""
 
 KEPT_FOR = timedelta(days=30)
@@ -64,6 +91,16 @@ _TITLES = {
     Kind.STOP_WARNING: "Server {} will be stopped soon",
     Kind.STOPPED: "Server {} was stopped",
     Kind.JOB_ENDED: "The job of server {} has ended",
+    Kind.RESTARTED: "Server {} was restarted",
+    Kind.CHANGED: "Server {} was changed",
+    Kind.DELETED: "Server {} was deleted",
+    Kind.UNREACHABLE: "The host of server {} is down",
+    Kind.REACHABLE: "The host of server {} is back",
+    Kind.VOLUME_CHANGED: "Volume {} was changed",
+    Kind.VOLUME_DELETED: "Volume {} was deleted",
+    Kind.QUOTA_CHANGED: "Your quota was changed",
+    Kind.RESERVATION_CHANGED: "Reservation {} was changed",
+    Kind.RESERVATION_CANCELLED: "Reservation {} was cancelled",
     Kind.RESERVATION_BEGUN: "Reservation {} has begun",
     Kind.RESERVATION_AT_RISK: "Reservation {} is at risk",
     Kind.HOST_DOWN: "Host {} is down",
@@ -78,10 +115,11 @@ _TITLES = {
 
 @dataclass(frozen=True)
 class Notice:
-    """A notice for one user in one project or, without either, for all admins.
+    """A notice about what ``user_id`` owns in a project. Without a user it is for the project, and without both for admins.
 
     ``subject`` is the UUID of a server or a reservation, or it identifies a fault, and ``name`` is what people call it.
     ``code`` and ``fields`` make its sentence. ``due_at`` is the stop that a warning announces, or a reservation's end.
+    ``asker_id`` has asked for the turn of a server that is not their own.
     A fault was last observed at ``seen_at``, and its end was announced at ``ended_at``.
     """
 
@@ -106,6 +144,18 @@ class Notice:
     def sentence(self) -> Sentence:
         return Sentence(self.code, self.fields)
 
+    def recipients(self, members: Collection[str] | None = None) -> set[str]:
+        """Return who is told: the owner and the asker, and all ``members`` if the owner is none. Never who caused it."""
+        concerned = {each for each in (self.user_id, self.asker_id) if each}
+        if members is not None and self.user_id not in members:
+            concerned.update(members)
+        if "asked" not in self.fields:  # the queue ends a wait, not the user who asked for it
+            concerned.discard(self.fields.get("by_id", ""))
+        return concerned
+
+    def is_dismissed_by(self, user_id: str) -> bool:
+        return self.dismissed_by_asker if user_id == self.asker_id else self.dismissed
+
     @property
     def title(self) -> str:
         return _TITLES[self.kind].format(" ".join(self.name.split()))
@@ -118,6 +168,10 @@ class Notice:
     @property
     def path(self) -> str:
         """The console's page about its subject."""
+        if self.kind is Kind.DELETED:
+            return "/ui/#/servers"
+        if self.kind in OF_VOLUMES:
+            return "/ui/#/volumes"
         if self.kind in OF_SERVERS:
             return f"/ui/#/servers/{self.subject}"
         if self.kind in OF_RESERVATIONS:
@@ -135,7 +189,8 @@ def for_owner(server: Server, kind: Kind, sentence: Sentence, now: datetime, *oc
     fields = sentence.with_fields(server=server.display_name or server.uuid).fields
     event = event_of(kind, server.uuid, *occasion)
     name = str(fields["server"])
-    return Notice(event, kind, server.uuid, name, sentence.code, fields, now, server.project_id, server.user_id)
+    owner, asker = server.user_id, None if server.asker_id == server.user_id else server.asker_id
+    return Notice(event, kind, server.uuid, name, sentence.code, fields, now, server.project_id, owner, asker_id=asker)
 
 
 def is_warning_due(start: datetime, stop: datetime, now: datetime, min_lead: timedelta) -> bool:

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from jetbridge.db import choices
+from jetbridge.db.engine import Database
 from jetbridge.identity.authenticator import Authenticator
+from jetbridge.model.causes import with_names
 from jetbridge.model.context import RequestContext
 from jetbridge.model.notice import Notice
 from jetbridge.policy.engine import allowed
@@ -23,6 +26,18 @@ class Members:
         users = self._authenticator.principals()
         contexts = (self._context(each.user_id, each.project_id, each.roles) for each in users)
         return {context.user for context in contexts if gets_faults(context)}
+
+    def recipients(self, notices: Sequence[Notice]) -> dict[int, set[str]]:
+        """Return who gets each notice of a project, by its id. It may ask Keystone."""
+        projects = {each.project_id for each in notices if each.project_id}
+        members = {project: self._authenticator.member_ids(project, max_age=0) for project in projects}
+        return {each.id: each.recipients(members[each.project_id]) for each in notices if each.project_id}
+
+    def named(self, database: Database, notices: Sequence[Notice]) -> list[Notice]:
+        """Name the people who caused these notices, as far as their projects may know them."""
+        with database.read() as conn:
+            shows_names = choices.shows_names(conn)
+        return with_names(notices, self._authenticator.user_name, across_projects=shows_names)
 
     def readable(self, user_id: str, notices: Sequence[Notice]) -> list[Notice]:
         """Return the notices that this user may read. Raises ``ServiceUnavailable`` if Keystone does not say."""

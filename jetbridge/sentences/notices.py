@@ -2,13 +2,76 @@
 
 from __future__ import annotations
 
-from jetbridge.sentences.wording import Words
+from jetbridge.sentences.wording import PARTICIPLES, Words
 
 _PERIOD = "[. The fault was seen from {since:time} until {until:time}]"
 
+_AT = "[ at {at:time}]"
+_WHO = "[{by}|An administrator{by_admin:if}|Another member of the project]"
+
+DEEDS = {
+    **{action: f"{done} the server" for action, done in PARTICIPLES.items()},
+    "unshelve": "started the server",
+    "migrate": "moved the server to another host",
+    "evacuate": "moved the server off its failed host",
+    "rebuild": "replaced the server's root disk with an image",
+    "recoverDisk": "replaced the server's disk with a recovered one",
+    "rescue": "started a rescue system on the server",
+    "unrescue": "ended the server's rescue",
+    "revertResize": "undid the server's last resize or move",
+    "attach_interface": "attached a network interface to the server",
+    "detach_interface": "detached a network interface from the server",
+    "attach_volume": "attached a volume to the server",
+    "detach_volume": "detached a volume from the server",
+    "extend_volume": "enlarged a volume of the server",
+    "growDisk": "enlarged the server's disk",
+    "changeFlavor": "changed the server's flavor",
+    "changeCd": "changed the server's CDs",
+    "changeShares": "changed the server's shared folders",
+    "upgradeHardware": "changed the server's virtual hardware",
+    "rekey": "changed the server's login",
+    "changePassword": "changed the server's password",
+    "lock": "locked the server",
+    "unlock": "unlocked the server",
+    "rename": "renamed the server",
+    "reset": "reset the server's state",
+    "extend_deadline": "extended the server's time limit",
+    "set_time_limit": "changed the server's time limit",
+    "set_rules": "changed the time or idle limit of the server's next turns",
+    "postpone_idle": "postponed the server's stop for being idle",
+}
+"""What a person did, by the name of the action."""
+
 _FOR_OWNERS = {
+    "changed.server": Words(
+        _WHO + " [{action:deed}|changed the server][ to {new_name}| to {state}][ for maintenance{maintenance:if}]"
+        "[ at {at:time}][, which restarted it{restarted:if}][. It may run until {until:time}]"
+    ),
+    "changed.reservation": Words(
+        _WHO + " [cancelled{cancelled:if}|changed] the server's reservation, so its reserved time ends at {end:time}"
+    ),
+    "changed.host_back": Words("The server's host is up again"),
+    "changed.quota": Words(_WHO + " changed [your own{own:if}|the project's] quota for {resources}" + _AT),
+    "volume.deleted": Words(_WHO + " deleted the [snapshot{snapshot:if}|volume] {volume}" + _AT),
+    "volume.extended": Words(_WHO + " enlarged the volume {volume} to {size_gb} GiB" + _AT),
+    "started.host": Words(f"The server was started again{_AT}, because its host was restarted"),
+    "started.unasked": Words(
+        "The server [continues, because its host has disk space again{had_full_disk:if}|woke up, or was started on its host]"
+    ),
+    "stopped.host": Words("The server is off, because its host was restarted or ended it", "start"),
+    "stopped.asleep": Words("The server went to sleep, or was paused on its host", "unpause"),
+    "stopped.by_failure": Words(
+        _WHO + " asked for the server to be [{action:done}|changed]. That failed[ at {at:time}], and it no longer runs",
+        "ask_admin",
+    ),
+    "reservation.made": Words(_WHO + " reserved the time from {at:time} until {until:time} for the server {server}"),
+    "reservation.changed": Words(
+        _WHO + " [extended{longer:if}|shortened] the reservation {reservation}. It now lasts until {until:time}"
+    ),
+    "reservation.cancelled": Words(_WHO + " cancelled the reservation {reservation} from {at:time}"),
     "started.after_wait": Words(
         "The server's turn came[ at {at:time}], and it has started[ and may run until {until:time}]"
+        "[. {by} had asked for it|. An administrator had asked for it{by_admin:if}]"
     ),
     "failed.requeue": Words("The server could not return to the queue, so it will not start by itself", "start"),
     "soon.time_limit": Words("The server will be stopped at {at:time}, when its time limit is reached"),

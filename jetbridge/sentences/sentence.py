@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from jetbridge.views.sentences import SentenceView
 
 WORDS = {**wording.WORDS, **notices.WORDS}
+_PRIVATE_FIELDS = ("remedy", "by_id", "by_project")
 
 
 @dataclass(frozen=True)
@@ -77,11 +78,13 @@ class Sentence:
             "advice": self.advice,
             "remedy": self.remedy,
             "command": self.command,
-            "fields": {name: value for name, value in self.fields.items() if name != "remedy"},
+            "fields": {name: value for name, value in self.fields.items() if name not in _PRIVATE_FIELDS},
         }
 
     def _fill(self, template: str) -> list[Part] | None:
-        return fill(template, self.fields, {"clause": self._clause, "done": _done, "argument": _argument})
+        return fill(
+            template, self.fields, {"clause": self._clause, "done": _done, "deed": _deed, "argument": _argument}
+        )
 
     def _line(self, template: str | None) -> str | None:
         parts = self._fill(template) if template else None
@@ -102,6 +105,10 @@ def _stored(value: Value | datetime) -> Value:
 
 def _done(action: str) -> list[Part] | None:
     return [wording.PARTICIPLES[action]] if action in wording.PARTICIPLES else None
+
+
+def _deed(action: str) -> list[Part] | None:
+    return [notices.DEEDS[action]] if action in notices.DEEDS else None
 
 
 def _argument(name: str) -> list[Part] | None:

@@ -1,6 +1,6 @@
 """The words of the sentences about refusals, waits, stops and failures. ``template.py`` has the syntax.
 
-A template begins with a literal word, and has no full stop. It names no host, filter, UUID or other project. It says
+A template begins with a literal word or a person's name, and has no full stop. It names no host, filter, UUID or other project. It says
 "the server", because the reader sees the name beside it.
 """
 
@@ -111,7 +111,10 @@ _LIMITS = {
     "queue.too_long": Words("A request of this flavor can wait for at most {longest}", "shorter"),
     "queue.closed": Words("Requests of this flavor may not wait in the queue", "no_wait"),
     "queue.expired": Words(f"The server's wait in the queue ended{_AT}, before its turn came", "start"),
-    "queue.cancelled": Words(f"The server's request was cancelled{_AT}", "start"),
+    "queue.cancelled": Words(
+        f"The server's request was cancelled[ by {{by}}| by an administrator{{by_admin:if}}| by another member{{by_id:if}}]{_AT}",
+        "start",
+    ),
 }
 
 _WAITS = {
@@ -174,8 +177,8 @@ _STOPS = {
     "stopped.preempted": Words(f"The server was stopped{_AT}, to give way to a request with priority", "start"),
     "stopped.reservation_end": Words(f"The server was stopped{_AT}, because its reservation ended", "start"),
     "stopped.job": Words(f"The server was stopped{_AT}, because its job had ended", "start"),
-    "stopped.admin": Words(f"An administrator {_STOPPED} server{_AT}", "start"),
-    "stopped.colleague": Words(f"Another member of the project {_STOPPED} server{_AT}", "start"),
+    "stopped.admin": Words(f"[{{by}}|An administrator] {_STOPPED} server{_AT}", "start"),
+    "stopped.colleague": Words(f"[{{by}}|Another member of the project] {_STOPPED} server{_AT}", "start"),
     "stopped.guest": Words(f"The server was shut down from inside{_AT}", "start"),
     "stopped.crashed": Words("The server's operating system crashed", "start"),
     "stopped.unasked": Words("The server was shut down from inside, or its host was restarted", "start"),

@@ -1,22 +1,19 @@
-"""Records the notices of events: the end of a wait, a forced stop, and a reservation's start or risk."""
+"""Records what has happened to a server, in the transaction that does it. ``model/causes.py`` decides what is news."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 from datetime import datetime, timedelta
-from functools import partial
 
-from jetbridge.db import actions, locks, notices, reservation_members, reservations, time_limits
+from jetbridge.db import actions, notices, restore_holds, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.db.engine import Database
 from jetbridge.errors import NotFound
-from jetbridge.model import states
-from jetbridge.model.eviction import Eviction
+from jetbridge.model import causes, states
+from jetbridge.model.context import RequestContext
 from jetbridge.model.failure import RESTORED, failure_code
-from jetbridge.model.notice import MIN_LEAD, NEVER_SEEN, Kind, Notice, event_of, for_owner
+from jetbridge.model.notice import MIN_LEAD, NEVER_SEEN, Kind, for_owner
 from jetbridge.model.operation import Operation
-from jetbridge.model.reservation import Reservation
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import has_limit, limit_seconds
 from jetbridge.model.workflow import WAIT_EVENT, WORKFLOWS, Details, Workflow, is_deleting
@@ -26,64 +23,101 @@ from jetbridge.steps import stop_warnings
 LOCK = "notices"
 """Taken for notices whose subject has no row to lock."""
 
-_STARTS = (states.CREATE.name, states.START.name, states.UNSHELVE.name)
-_EVICTIONS = {each.value: each for each in Eviction}
-_BEGUN_WITHIN = timedelta(days=1)
-"""An earlier start of a reservation is no news, and its notice may have been purged."""
+_CHANGE_THE_DEADLINE = ("extend_deadline", "set_time_limit")
+_ONE_STOP_WITHIN = timedelta(minutes=1)
+"""``jetbridge stop`` may send a stop and then a release."""
 
 
 def action_ended(conn: Connection, server: Server, operation: Operation, details: Details) -> None:
-    """Record what the owner must know of an action that ends. An ordinary boot or delete costs no statement."""
+    """Record the news of an action that ends. An owner's ordinary request costs no statement."""
     workflow, now = WORKFLOWS[operation.kind], utcnow()
-    if is_deleting(server):
+    if is_deleting(server) and not workflow.deletes:
         return
-    if workflow.frees_devices:
-        cause = _EVICTIONS.get(details.caller.user)
-        if cause and (server.is_released or server.host is None):
-            _stopped(conn, server, details, cause, now)
-        return
-    if details.action in _STARTS and _has_waited(conn, server, details):
+    requeues = operation.step == "requeue"  # that step returns the server to the queue
+    if details.action in causes.STARTS and _has_waited(conn, server, details):
         if details.error is None:
             _started(conn, server, details, now)
-        elif not details.cancelled and operation.step != "requeue":  # that step returns the server to the queue
+        elif not details.cancelled and not requeues:
             _did_not_start(conn, server, workflow, details, now)
+    elif server.asker_id or details.resumed or details.context["user"] != server.user_id:
+        _report(conn, servers.get(conn, server.uuid), details, now)
+    if server.asker_id and not requeues:
+        _end_turn_if_off(conn, servers.get(conn, server.uuid))
+    if workflow.frees_devices:
+        return
     if details.error is None and has_limit(server) and not (workflow.creates and _has_long_limit(server)):
         stop_warnings.warn_of_time_limit(conn, server, now)
+
+
+def record_action(conn: Connection, caller: RequestContext, server: Server, name: str) -> None:
+    """Record an action that is complete with this transaction, in the server's history and as a notice."""
+    actions.start(conn, server.uuid, name, caller.request_id, user_id=caller.user, project_id=caller.project)
+    actions.finish(conn, server.uuid, caller.request_id)
+    server_changed(conn, caller, server, name)
+
+
+def server_changed(conn: Connection, caller: RequestContext, server: Server, action: str, **fields: str) -> None:
+    """Report a change that has no place in the server's history."""
+    now = utcnow()
+    until = stop_warnings.end_of_turn(conn, server, now) if action in _CHANGE_THE_DEADLINE else None
+    sentence = causes.caused_by(caller, Sentence.of("changed.server", action=action, at=now, until=until, **fields))
+    notices.add(conn, for_owner(server, Kind.CHANGED, sentence, now, caller.request_id))
+
+
+def server_deleted(conn: Connection, server: Server, caller: RequestContext) -> None:
+    now = utcnow()
+    sentence = causes.caused_by(caller, Sentence.of("changed.server", action=states.DELETE.name, at=now))
+    notices.add(conn, for_owner(server, Kind.DELETED, sentence, now, caller.request_id))
+
+
+def state_observed(conn: Connection, before: Server, *, powered_off: bool) -> None:
+    """Report the state in which a host has found a guest. A restored record differs without anything having happened."""
+    server, now = servers.get(conn, before.uuid), utcnow()
+    news = causes.of_guest(before, server, powered_off=powered_off)
+    if news and restore_holds.of_server(conn, server) is None:
+        may_flap = before.paused_on_full_disk or server.paused_on_full_disk
+        occasion = news.sentence.code, f"{now:%F %H}" if may_flap else now
+        notices.add(conn, for_owner(server, news.kind, news.sentence.with_fields(at=now), now, *occasion))
+    _end_turn_if_off(conn, server)
 
 
 def not_requeued(conn: Connection, server: Server, request_id: str) -> None:
     """Tell the owner that a preempted server will not start again by itself."""
     notices.add(conn, for_owner(server, Kind.WAIT_FAILED, Sentence("failed.requeue"), utcnow(), request_id))
+    _end_turn_if_off(conn, server)
 
 
-def wait_cancelled(conn: Connection, server: Server, operation: Operation, user_id: str) -> None:
-    """Tell the owner that another user has ended the server's wait."""
-    if user_id != server.user_id:
-        details = replace(operation.fields, cancelled=True)
-        _did_not_start(conn, server, WORKFLOWS[operation.kind], details, utcnow())
-
-
-def announce_reservations(database: Database) -> None:
-    """Tell the owners of the reservations that have begun."""
-    now = utcnow()
-    with database.read() as conn:
-        is_due = bool(_newly_begun(conn, now))
-    if is_due:
-        database.write(partial(_announce_reservations, now))
-
-
-def reservation_at_risk(conn: Connection, uuid: str, now: datetime) -> None:
-    """Call this before storing that places are missing. A risk that comes and goes gives at most one notice an hour."""
-    for each in reservations.matching(conn, uuid):
-        if each.id == uuid and not each.missing:
-            notices.add(conn, _about(each, Kind.RESERVATION_AT_RISK, "reservation.at_risk", now, f"{now:%F %H}"))
+def wait_cancelled(conn: Connection, server: Server, operation: Operation, caller: RequestContext) -> None:
+    details = replace(operation.fields, cancelled=True)
+    _did_not_start(conn, server, WORKFLOWS[operation.kind], details, utcnow(), caller)
 
 
 def before_restore(conn: Connection) -> None:
     """Keep a restored database from sending again what may have been sent since its backup."""
-    _announce_reservations(utcnow(), conn)
     notices.mark_dispatched(conn)
     notices.mark_seen(conn, [each.id for each in notices.open_faults(conn)], NEVER_SEEN)
+
+
+def _report(conn: Connection, server: Server, details: Details, now: datetime) -> None:
+    news = causes.of_action(server, details)
+    if news and not _completes_stop(conn, server, details):
+        until = stop_warnings.end_of_turn(conn, server, now) if news.kind is Kind.STARTED else None
+        sentence = news.sentence.with_fields(at=now, until=until)
+        notices.add(conn, for_owner(server, news.kind, sentence, now, details.request_id))
+
+
+def _completes_stop(conn: Connection, server: Server, details: Details) -> bool:
+    """Return whether this release follows the same user's stop, which has its notice."""
+    if details.action != states.STOP_AND_RELEASE.name:
+        return False
+    release, *earlier = actions.of_server(conn, server.uuid, limit=2)
+    stops = (each for each in earlier if each.action == states.STOP.name and each.user_id == release.user_id)
+    return any(each.finish_time and release.start_time - each.finish_time < _ONE_STOP_WITHIN for each in stops)
+
+
+def _end_turn_if_off(conn: Connection, server: Server) -> None:
+    if server.asker_id and server.task_state is None and not causes.is_on(server):
+        servers.update(conn, server.uuid, asker_id=None)
 
 
 def _has_waited(conn: Connection, server: Server, details: Details) -> bool:
@@ -103,16 +137,23 @@ def _has_long_limit(server: Server) -> bool:
 
 
 def _started(conn: Connection, server: Server, details: Details, now: datetime) -> None:
-    timer = time_limits.of_server(conn, server)
-    deadline = timer.deadline(server.flavor) if timer else None
-    ends = (deadline, reservation_members.end_times(conn, now, server.uuid).get(server.uuid))
-    until = min((each for each in ends if each and each > now), default=None)
-    sentence = Sentence.of("started.after_wait", at=now, until=until)
+    sentence = Sentence.of("started.after_wait", at=now, until=stop_warnings.end_of_turn(conn, server, now))
+    if details.caller.user == server.asker_id:
+        sentence = causes.caused_by(details.caller, sentence.with_fields(asked=True))
     notices.add(conn, for_owner(server, Kind.STARTED, sentence, now, details.request_id))
 
 
-def _did_not_start(conn: Connection, server: Server, workflow: Workflow, details: Details, now: datetime) -> None:
+def _did_not_start(
+    conn: Connection,
+    server: Server,
+    workflow: Workflow,
+    details: Details,
+    now: datetime,
+    by: RequestContext | None = None,
+) -> None:
     sentence = Sentence.of(failure_code(workflow, details), action=details.action, at=now)
+    if by is not None:
+        sentence = causes.caused_by(by, sentence)
     if details.error_code == RESTORED:  # it may have started since the backup, and have newer data
         sentence = sentence.with_fields(remedy="ask_admin")
     elif workflow.creates:
@@ -120,28 +161,3 @@ def _did_not_start(conn: Connection, server: Server, workflow: Workflow, details
     elif sentence.remedy is None:
         sentence = sentence.with_fields(remedy="start")
     notices.add(conn, for_owner(server, Kind.WAIT_FAILED, sentence, now, details.request_id))
-
-
-def _stopped(conn: Connection, server: Server, details: Details, cause: Eviction, now: datetime) -> None:
-    sentence = Sentence.of(cause.code, at=now, remedy="wait" if details.preempted else "start")
-    notices.add(conn, for_owner(server, Kind.STOPPED, sentence, now, details.request_id))
-
-
-def _announce_reservations(now: datetime, conn: Connection) -> None:
-    locks.acquire(conn, LOCK)
-    for notice in _newly_begun(conn, now):
-        notices.add(conn, notice)
-
-
-def _newly_begun(conn: Connection, now: datetime) -> list[Notice]:
-    begun = (each for each in reservations.current(conn, now) if now - _BEGUN_WITHIN < each.ready <= now)
-    found = [_about(each, Kind.RESERVATION_BEGUN, "reservation.begins", now) for each in begun]
-    recorded = notices.recorded(conn, [each.event for each in found])
-    return [each for each in found if each.event not in recorded]
-
-
-def _about(reservation: Reservation, kind: Kind, code: str, now: datetime, *occasion: object) -> Notice:
-    name = reservation.name or reservation.id
-    fields = Sentence.of(code, reservation=name, at=reservation.ready, until=reservation.stop).fields
-    event = event_of(kind, reservation.id, *occasion)
-    return Notice(event, kind, reservation.id, name, code, fields, now, reservation.project, reservation.user)

@@ -5,38 +5,56 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from jetbridge.db import load, notices, reservations, servers
+from jetbridge.db import actions, load, notices, reservation_members, reservations, servers, services, volumes
 from jetbridge.db.connection import Connection
+from jetbridge.db.services import Service
+from jetbridge.model import causes
 from jetbridge.model.notice import FAULT_CHECK_SECONDS, LASTING, NEWS_FOR, OF_RESERVATIONS, OF_SERVERS, Kind, Notice
-from jetbridge.model.server import TaskState
+from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.steps import idle_servers, stop_warnings
+
+_FINAL = (Kind.DELETED, Kind.VOLUME_DELETED, Kind.RESERVATION_CANCELLED, Kind.QUOTA_CHANGED)
+_OF_ONE_TURN = (Kind.STARTED, Kind.WAIT_FAILED)
+"""The next request to start the server outdates these."""
 
 _MISSED_CHECKS = 2.5
 """After this many intervals without a sighting, a fault is no longer shown, though its end is not announced yet."""
 
 
 def still_true(conn: Connection, found: Sequence[Notice], now: datetime) -> list[Notice]:
-    """Return the notices that hold now. A past event holds until its server is deleted or its reservation ends."""
+    """Return the notices that hold now. A past event holds for as long as what it says of the present does."""
     holding = _of_servers(conn, [each for each in found if each.kind in OF_SERVERS], now)
     holding += _of_reservations(conn, [each for each in found if each.kind in OF_RESERVATIONS], now)
     holding += [each for each in found if each.project_id is None and each.ended_at is None]
+    holding += [
+        each for each in found if each.kind in _FINAL or (each.kind is Kind.VOLUME_CHANGED and _has_size(conn, each))
+    ]
     ids = {each.id for each in holding}
     return [each for each in found if each.id in ids]
 
 
-def current(conn: Connection, newest_first: Sequence[Notice], now: datetime) -> list[Notice]:
+def current(conn: Connection, newest_first: Sequence[Notice], user_id: str, now: datetime) -> list[Notice]:
     """Return the true notices that are not dismissed, old or superseded.
 
-    A server's event is old news once a user has acted on the server.
+    A server's event is old news once this user has acted on the server.
     """
     latest: dict[tuple[str, str | None], Notice] = {}
     for each in newest_first:
-        latest.setdefault((each.subject, each.code if each.kind in LASTING else None), each)
-    shown = still_true(conn, [each for each in latest.values() if not each.dismissed and _is_fresh(each, now)], now)
+        latest.setdefault((each.subject, _topic(each)), each)
+    shown = still_true(
+        conn, [each for each in latest.values() if not each.is_dismissed_by(user_id) and _is_fresh(each, now)], now
+    )
     events = [each for each in shown if each.kind in OF_SERVERS and each.kind not in LASTING]
-    requested = notices.last_requests(conn, [each.subject for each in events])
+    requested = notices.last_requests(conn, [each.subject for each in events], user_id)
     outdated = {each.id for each in events if requested.get(each.subject, datetime.min) > each.created_at}
     return [each for each in shown if each.id not in outdated]
+
+
+def _topic(notice: Notice) -> str | None:
+    """Of a subject's notices with one topic, only the newest is current. None is whether the server runs."""
+    if notice.kind is Kind.CHANGED:
+        return str(notice.fields.get("action", notice.code))
+    return notice.code if notice.kind in (*LASTING, Kind.REACHABLE) else None
 
 
 def _is_fresh(notice: Notice, now: datetime) -> bool:
@@ -46,19 +64,62 @@ def _is_fresh(notice: Notice, now: datetime) -> bool:
 
 
 def _of_servers(conn: Connection, found: Sequence[Notice], now: datetime) -> list[Notice]:
-    existing = servers.get_many(conn, [each.subject for each in found])
+    existing = servers.get_unlocked(conn, [each.subject for each in found])
     found = [each for each in found if each.subject in existing]
     idle = _idle_warnings(conn, [each.subject for each in found if each.code == stop_warnings.IDLE], now)
+    starts = actions.latest(conn, [each.subject for each in found if each.kind in _OF_ONE_TURN], causes.STARTS)
+    hosts = {existing[each.subject].host for each in found if each.kind is Kind.UNREACHABLE}
+    agents = services.computes(conn, set(filter(None, hosts))) if hosts else {}
 
     def holds(notice: Notice) -> bool:
         server = existing[notice.subject]
         if server.task_state is TaskState.DELETING:
+            return False
+        if notice.kind is Kind.UNREACHABLE:
+            return server.host is not None and _is_still_down(notice, agents.get(server.host))
+        if notice.kind is Kind.REACHABLE:
+            return not notices.open_outages(conn, server.uuid)
+        if notice.kind in _OF_ONE_TURN and server.uuid in starts and starts[server.uuid].start_time > notice.created_at:
+            return False
+        if not _describes(conn, notice, server, now):
             return False
         if notice.code == stop_warnings.IDLE:
             return idle.get(server.uuid) == notice.due_at
         return not notice.is_warning or stop_warnings.stands(conn, notice, server, now)
 
     return list(filter(holds, found))
+
+
+def _describes(conn: Connection, notice: Notice, server: Server, now: datetime) -> bool:
+    """Return whether the server still has the state and the end of turn that the notice reports."""
+    runs = server.host is not None and server.power_state is PowerState.RUNNING and server.vm_state is not VmState.ERROR
+    if notice.kind is Kind.STOPPED:
+        return not runs
+    if notice.kind is Kind.STARTED and not runs:
+        return False
+    if notice.kind not in (Kind.STARTED, Kind.CHANGED):
+        return True
+    if (action := notice.fields.get("action")) in ("lock", "unlock"):
+        return server.locked == (action == "lock")
+    if "until" in notice.fields:
+        return _says(notice, "until", stop_warnings.end_of_turn(conn, server, now))
+    if "end" in notice.fields and "cancelled" not in notice.fields:
+        return _says(notice, "end", reservation_members.end_times(conn, now, server.uuid).get(server.uuid))
+    return True
+
+
+def _says(notice: Notice, field: str, time: datetime | None) -> bool:
+    return time is not None and notice.sentence.with_fields(**{field: time}).fields == notice.fields
+
+
+def _is_still_down(notice: Notice, agent: Service | None) -> bool:
+    is_silent = agent is None or agent.forced_down or (agent.last_seen_up or datetime.min) < notice.created_at
+    return notice.ended_at is None and is_silent
+
+
+def _has_size(conn: Connection, notice: Notice) -> bool:
+    volume = volumes.find(conn, notice.subject)
+    return volume is not None and volume.size_gb + volume.growth_gb == notice.fields["size_gb"]
 
 
 def _idle_warnings(conn: Connection, server_uuids: Sequence[str], now: datetime) -> dict[str, datetime | None]:
@@ -73,8 +134,8 @@ def _of_reservations(conn: Connection, found: Sequence[Notice], now: datetime) -
 
     def holds(notice: Notice) -> bool:
         reservation = existing[notice.subject]
-        if notice.kind is Kind.RESERVATION_BEGUN:  # its sentence names the end, which may have been changed
-            return notice.sentence.with_fields(until=reservation.stop).fields == notice.fields
-        return bool(reservation.missing)
+        if notice.kind is Kind.RESERVATION_AT_RISK:
+            return bool(reservation.missing)
+        return _says(notice, "until", reservation.stop)
 
     return [each for each in found if each.subject in existing and holds(each)]

@@ -24,6 +24,7 @@ from jetbridge.db import (
     volume_copies,
     volumes,
 )
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.model.block_device import BlockDeviceState
 from jetbridge.model.claim import Role
@@ -40,7 +41,7 @@ from jetbridge.model.workflow import (
     Workflow,
     is_deleting,
 )
-from jetbridge.steps import jobs, notice_events, workflows
+from jetbridge.steps import jobs, notice_events, reservation_notices, workflows
 
 logger = logging.getLogger(__name__)
 
@@ -51,6 +52,7 @@ _ALLOCATION_STEPS = ("finish", "finish-start", UPDATE_ALLOCATION)
 
 def record_restore(conn: Connection) -> int:
     """Prepare a restored database, before any service uses it. Return the number of cancelled operations."""
+    reservation_notices.record_begun(utcnow(), conn)
     notice_events.before_restore(conn)
     deliveries.drop_all(conn)  # they may have been sent since the backup
     used_devices.record_restore(conn)

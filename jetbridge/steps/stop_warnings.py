@@ -30,6 +30,13 @@ def holds_gpus(server: Server) -> bool:
     return not server.deleted and server.host is not None and server.footprint is Footprint.FULL
 
 
+def end_of_turn(conn: Connection, server: Server, now: datetime) -> datetime | None:
+    """Return when the server's time limit or reservation will stop it."""
+    timer = time_limits.of_server(conn, server)
+    ends = (timer.deadline(server.flavor) if timer else None, _reservation_end(conn, server, now))
+    return min((each for each in ends if each and each > now), default=None)
+
+
 def warn_of_time_limit(conn: Connection, server: Server, now: datetime) -> None:
     """Warn now if a time limit that has just begun or changed may end before the periodic pass sees it."""
     timer = time_limits.of_server(conn, server)

@@ -37,7 +37,7 @@ from jetbridge.quota.resources import GIGABYTES, SNAPSHOTS, VOLUMES
 from jetbridge.reasons import some
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps import gate, workflows
-from jetbridge.volume import hosts
+from jetbridge.volume import hosts, notices
 
 AVAILABLE, CREATING, DELETING = VolumeStatus.AVAILABLE, VolumeStatus.CREATING, VolumeStatus.DELETING
 Queued = list[Operation]
@@ -158,6 +158,7 @@ class EmbeddedVolumes:
             if (growth := size_gb - volume.size_gb) <= 0:
                 raise Invalid(f"{volume} has {volume.size_gb} GiB, but new_size is {size_gb}. A volume can only grow.")
             volume_quotas.admit(conn, project, {GIGABYTES: growth}, size_gb)
+            notices.extended(conn, context, volume, size_gb)
             if volume.host is None:
                 hosts.choose(conn, size_gb, project, self.settings, blank=True)
                 rows.save(conn, replace(volume, size_gb=size_gb))
@@ -353,6 +354,8 @@ def _how_to_detach(conn: Connection, server_uuid: str, volume_id: str) -> str:
 
 
 def _delete(conn: Connection, context: RequestContext, volume: LocalVolume, *, lost: bool) -> Queued:
+    if volume.status != DELETING:
+        notices.deleted(conn, context, volume)
     if lost or volume.host is None:
         for each in operations.unfinished(conn, instance_uuid=volume.id):
             operations.save(conn, replace(each, state="failed", reason="The volume was deleted."))

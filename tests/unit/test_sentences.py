@@ -17,9 +17,12 @@ EVENING = datetime(2031, 3, 4, 18, 0)
 
 
 def all_fields(*templates):
-    examples = {"time": "2031-03-04T18:00:00Z", "done": "start", "clause": "busy.other"}
+    examples = {"time": "2031-03-04T18:00:00Z", "done": "start", "deed": "start", "clause": "busy.other"}
     found = re.findall(r"\{(\w+):?(\w*)\}", " ".join(filter(None, templates)))
-    return {name: examples.get(form, "2") for name, form in sorted(found, key=lambda each: each[1] in examples)}
+    return {
+        name: examples.get(form, "Ana" if name == "by" else "2")
+        for name, form in sorted(found, key=lambda each: each[1] in examples)
+    }
 
 
 def test_a_busy_gpu_is_named_with_its_end_and_the_way_into_the_queue():

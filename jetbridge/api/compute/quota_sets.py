@@ -17,6 +17,7 @@ from jetbridge.db import quota_usage
 from jetbridge.db import quotas as db
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid
+from jetbridge.quota.changes import change_limits, reset_limits
 from jetbridge.quota.resources import COMPUTE_RESOURCES, KEY_PAIRS, SERVER_GROUPS, UNLIMITED
 from jetbridge.quota.usage import project_usage
 
@@ -92,7 +93,7 @@ def update(project_id: Line, body: UpdateQuotaSet, call: ComputeCall, user_id: L
     _refuse_unknown("quota_set", changes, call.shape("quota", _fill_unlimited({})))
 
     def write(conn: Connection) -> dict[str, int]:
-        db.set_limits(conn, project_id, changes, user_id)
+        change_limits(conn, call.context, project_id, changes, user_id)
         if not body.quota_set.force:
             _check_range(changes, used_by(conn, project_id, user_id), limits_of(call, conn, project_id))
         return limits_of(call, conn, project_id, user_id)
@@ -106,7 +107,7 @@ def update(project_id: Line, body: UpdateQuotaSet, call: ComputeCall, user_id: L
 def delete(project_id: Line, call: ComputeCall, user_id: Line | None = None) -> Response:
     """Revert to the defaults. Limits on devices and image storage stay."""
     call.require(f"{RULE}:delete", project_id)
-    call.services.database.write(lambda conn: db.reset(conn, project_id, RESOURCES, user_id))
+    call.services.database.write(lambda conn: reset_limits(conn, call.context, project_id, RESOURCES, user_id))
     return Response(status_code=202)
 
 

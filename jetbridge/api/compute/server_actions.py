@@ -51,7 +51,7 @@ from jetbridge.errors import (
 from jetbridge.model import states, workflow
 from jetbridge.model.server import Server, VmState
 from jetbridge.pci.port import ACCELERATOR_VNICS
-from jetbridge.steps import workflows
+from jetbridge.steps import notice_events, workflows
 
 router = APIRouter(tags=["servers"])
 
@@ -110,6 +110,7 @@ def _reset_state(call: Call, server_id: str, argument: Any) -> Response:
         db.transition(conn, server.uuid, states.to_state(state))
         message = f"An administrator reset the server's state to {state}."
         actions.finish_all(conn, server.uuid, error=message)
+        notice_events.server_changed(conn, call.context, server, "reset", state=state.value)
         if state is VmState.ERROR:
             faults.add(conn, server.uuid, faults.SERVER_ERROR, message)
 
@@ -154,10 +155,7 @@ def _set_lock(call: Call, server_id: str, *, locked: bool, reason: str | None) -
         holder = server_locks.ADMIN if call.allowed(OVERRIDE_LOCK) else server_locks.OWNER
         server_locks.set_holder(conn, server.uuid, holder if locked else None)
         db.update(conn, server.uuid, locked=locked, locked_reason=reason)
-        name = "lock" if locked else "unlock"
-        context = call.context
-        actions.start(conn, server.uuid, name, context.request_id, user_id=context.user, project_id=context.project)
-        actions.finish(conn, server.uuid, context.request_id)
+        notice_events.record_action(conn, call.context, server, "lock" if locked else "unlock")
 
     call.services.database.write(write)
     return Response(status_code=202)

@@ -12,7 +12,7 @@ from jetbridge.api.agents import run_and_wait
 from jetbridge.api.call import Call
 from jetbridge.api.compute.action_arguments import parse_argument
 from jetbridge.api.compute.servers import admit, find
-from jetbridge.db import actions, compute_nodes, request_specs, servers
+from jetbridge.db import compute_nodes, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict
 from jetbridge.extra_specs.resolve import stored_settings
@@ -20,7 +20,7 @@ from jetbridge.model.firmware import NAMES, PROPERTY, Firmware, in_effect
 from jetbridge.model.hardware_version import LATEST, ORIGINAL
 from jetbridge.model.operation import Operation
 from jetbridge.model.workflow import CHANGE_FIRMWARE, storing
-from jetbridge.steps import workflows
+from jetbridge.steps import notice_events, workflows
 
 
 class UpgradeHardware(fields.Body):
@@ -43,10 +43,7 @@ def _set_version(call: Call, server_id: str, version: int) -> None:
     def write(conn: Connection) -> None:
         server, *_ = admit(call, conn, server_id, "upgrade-hardware")
         servers.update(conn, server.uuid, hardware_version=version)
-        actions.start(
-            conn, server.uuid, "upgradeHardware", context.request_id, user_id=context.user, project_id=context.project
-        )
-        actions.finish(conn, server.uuid, context.request_id)
+        notice_events.record_action(conn, context, server, "upgradeHardware")
 
     call.services.database.write(write)
 

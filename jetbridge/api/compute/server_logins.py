@@ -24,6 +24,7 @@ from jetbridge.model.image import Image
 from jetbridge.model.login_offer import KeyPair, describe, next_offer, rescue_advice
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import ACTIONS
+from jetbridge.steps import notice_events
 
 
 class ChosenKey(fields.Body):
@@ -86,8 +87,7 @@ def _offer(
             password_hash=password_hash,
         )
         servers.set_login_offer(conn, uuid, offer)
-        actions.start(conn, uuid, action.transition.name, request_id, user_id=context.user, project_id=context.project)
-        actions.finish(conn, uuid, request_id)
+        notice_events.record_action(conn, context, server, action.transition.name)
         actions.set_message(conn, uuid, request_id, describe(offer, uuid))
 
     call.services.database.write(write)

@@ -29,7 +29,7 @@ from jetbridge.model.admission import Facts, under_way
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import Action
-from jetbridge.steps import admission, workflows
+from jetbridge.steps import admission, notice_events, workflows
 
 logger = logging.getLogger(__name__)
 router = APIRouter(tags=["servers"])
@@ -155,6 +155,8 @@ def update(server_id: str, body: UpdateServer, call: ComputeCall) -> dict[str, A
         server = find(call, server_id, conn)
         if changes:
             db.update(conn, server.uuid, **changes)
+        if change.name is not None and change.name != server.display_name:
+            notice_events.server_changed(conn, call.context, server, "rename", new_name=change.name)
 
     call.services.database.write(write)
     return {"server": _server_response(call, server_id, server_views.updated)}

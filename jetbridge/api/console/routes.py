@@ -98,7 +98,11 @@ def wheel(_: ContextOf) -> Response:
 def revision(server_id: str, call: ComputeCall) -> ServerRevision:
     """Show a ``revision`` that changes when the server's page has to be loaded again."""
     with call.services.database.read() as conn:
-        return {"revision": revision_of(conn, call.context, find(call, server_id, conn))}
+        return {
+            "revision": revision_of(
+                conn, call.context, find(call, server_id, conn), call.services.settings.service_down_time
+            )
+        }
 
 
 # The browser cannot reach an external Glance or Neutron, so the API lists their objects for it.
@@ -184,7 +188,7 @@ def held(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query
 
 @router.get("/loads", dependencies=[needs("jetbridge:servers:show")], **returns(ServerActivities))
 def loads(
-    services: ServicesOf, context: ContextOf, servers: Annotated[str, Query(max_length=4000)] = ""
+    services: ServicesOf, context: ContextOf, names: NamesOf, servers: Annotated[str, Query(max_length=4000)] = ""
 ) -> ServerActivities:
     """Show the recent load and the deadline of the given servers, and why they were stopped or have failed."""
     with services.database.read() as conn:
@@ -193,7 +197,9 @@ def loads(
         figures, states = summaries(conn, visible), guest_states(conn, context, visible)
         deadlines = _deadlines(conn, visible)
     settled = [each for each in visible if each.task_state is None]  # the page has the queue already
-    sentences = {uuid: each.view() for uuid, each in server_sentences.of_servers(services, context, settled).items()}
+    sentences = {
+        uuid: each.view() for uuid, each in server_sentences.of_servers(services, context, names, settled).items()
+    }
     return {
         "loads": {
             uuid: {**figures[uuid], **states[uuid], "deadline": deadlines[uuid], "sentence": sentences.get(uuid)}

@@ -30,6 +30,7 @@ from jetbridge.model.time_limit import (
     limit_seconds,
     parse_duration,
 )
+from jetbridge.steps import notice_events
 from jetbridge.steps.admission import reservation_end
 from jetbridge.steps.stop_warnings import warn_of_time_limit
 from jetbridge.views.deadlines import DeadlineList, DeadlineView
@@ -106,10 +107,7 @@ def set_limit(key: str, body: OwnLimit, call: ComputeCall) -> DeadlineView:
         else:
             time_limits.save(conn, uuid, timer)
             warn_of_time_limit(conn, replace(server, time_limit_seconds=seconds), now)
-        actions.start(
-            conn, uuid, "set_time_limit", context.request_id, user_id=context.user, project_id=context.project
-        )
-        actions.finish(conn, uuid, context.request_id)
+        notice_events.record_action(conn, context, replace(server, time_limit_seconds=seconds), "set_time_limit")
         text = f"set a time limit of {format_duration(seconds)}" if seconds else "removed the server's own time limit"
         actions.set_message(conn, uuid, context.request_id, f"An administrator {text}.")
         return _read_view(conn, replace(server, time_limit_seconds=seconds), timer)
@@ -145,12 +143,6 @@ def _extend(call: Call, uuid: str, seconds: int) -> DeadlineView:
     """
     services, context = call.services, call.context
 
-    def record(conn: Connection) -> None:
-        actions.start(
-            conn, uuid, "extend_deadline", context.request_id, user_id=context.user, project_id=context.project
-        )
-        actions.finish(conn, uuid, context.request_id)
-
     def extend(conn: Connection) -> tuple[Server, Timer, bool]:
         server, timer = _extended(call, conn, uuid, seconds)
         needs_scheduler = (
@@ -160,14 +152,13 @@ def _extend(call: Call, uuid: str, seconds: int) -> DeadlineView:
         )
         if not needs_scheduler:
             time_limits.save(conn, uuid, timer)
-            record(conn)
+            notice_events.record_action(conn, context, server, "extend_deadline")
         return server, timer, needs_scheduler
 
     server, timer, needs_scheduler = services.database.write(extend)
     if needs_scheduler and (deadline := timer.deadline(server.flavor)):
         payload = {"server_uuid": uuid, "deadline": deadline.isoformat()}
         services.bus.call(context, "scheduler", "extend_time_limit", payload, source="api")
-        services.database.write(record)
     with services.database.read() as conn:
         return _read_view(conn, server, timer)
 

@@ -39,7 +39,7 @@ from jetbridge.model.turn_rules import (
     with_values,
 )
 from jetbridge.quota import objects
-from jetbridge.steps import turn_rules, workflows
+from jetbridge.steps import notice_events, turn_rules, workflows
 from jetbridge.views.flavors import FlavorRulesChange, ServerRules
 
 logger = logging.getLogger(__name__)
@@ -85,7 +85,7 @@ def change(key: Line, body: Rules, call: ComputeCall, names: NamesOf) -> FlavorR
         flavor = _checked(call, before, with_values(before, values))
         found, keys = servers.find(conn, ServerFilter(flavorid=flavor.flavorid)), keys_of(flavor)
         if not body.dry_run:
-            _store(conn, before, flavor, found if body.existing else ())
+            _store(call, conn, before, flavor, found if body.existing else ())
         view: FlavorRulesChange = {
             "flavor": {"id": flavor.flavorid, "name": flavor.name},
             "rules": values_of(flavor),
@@ -122,12 +122,14 @@ def _checked(call: Call, before: Flavor, after: Flavor) -> Flavor:
     return after
 
 
-def _store(conn: Connection, before: Flavor, after: Flavor, existing: Sequence[Server]) -> None:
+def _store(call: Call, conn: Connection, before: Flavor, after: Flavor, existing: Sequence[Server]) -> None:
     keys = keys_of(after)
     for removed in keys_of(before).keys() - keys.keys():
         flavors.delete_extra_spec(conn, after.flavorid, removed)
     flavors.set_extra_specs(conn, after.flavorid, keys)
     for server in existing:
+        if _differs(conn, server, after):
+            notice_events.server_changed(conn, call.context, server, "set_rules")
         own = keys_of(server.flavor)
         stored_rules.set_pending(conn, server.uuid, None if own == keys else PendingRules(after.flavorid, own, keys))
 

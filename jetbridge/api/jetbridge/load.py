@@ -14,7 +14,7 @@ from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
-from jetbridge.db import actions, load
+from jetbridge.db import load
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
@@ -22,7 +22,7 @@ from jetbridge.model.idle import MAX_POSTPONEMENT, idle_limit, releases_always
 from jetbridge.model.load import HISTORY, IDLE_KEY, STEP, Load, reports_load
 from jetbridge.model.server import PowerState, Server, TaskState
 from jetbridge.model.time_limit import format_duration, parse_duration
-from jetbridge.steps import idle_servers
+from jetbridge.steps import idle_servers, notice_events
 from jetbridge.views.load import LoadFigures, LoadHistory, LoadSummary, ServerLoad
 
 router = APIRouter(prefix=f"{PREFIX}/servers")
@@ -64,8 +64,7 @@ def postpone(key: str, body: Postponement, call: ComputeCall) -> ServerLoad:
         if server.host is None or server.is_released or server.task_state is TaskState.POWERING_OFF:
             raise Conflict(f"{refused}: it is shutting down, or holds no GPU. Start it first.")
         load.postpone(conn, uuid, now + duration, now)
-        actions.start(conn, uuid, "postpone_idle", context.request_id, user_id=context.user, project_id=context.project)
-        actions.finish(conn, uuid, context.request_id)
+        notice_events.record_action(conn, context, server, "postpone_idle")
         return _view(conn, server)
 
     return call.services.database.write(write)

@@ -59,7 +59,7 @@ def cancel(key: str, call: ComputeCall) -> Response:
         *_, facts = admit(call, conn, uuid, "cancel")
         waits = cancellable(facts)
         assert waits is not None
-        notice_events.wait_cancelled(conn, facts.server, waits, call.context.user)
+        notice_events.wait_cancelled(conn, facts.server, waits, call.context)
         return waiting.cancel(conn, uuid, waits.id, call.services.settings.service_down_time)
 
     workflows.announce(call.services.bus, call.context, call.services.database.write(write), SOURCE)

@@ -27,6 +27,7 @@ from jetbridge.pci.parsing import nearest
 from jetbridge.placement.groups import SIZES
 from jetbridge.placement.names import is_resource_class
 from jetbridge.quota import demand, disk_growth, images, networks
+from jetbridge.quota.changes import change_limits
 from jetbridge.quota.resources import (
     COMPUTE_RESOURCES,
     DISK_GROWTH,
@@ -81,7 +82,7 @@ def show(project: Line, call: ComputeCall, names: NamesOf) -> ProjectQuotas:
 def update(project: Line, body: QuotaChanges, call: ComputeCall, names: NamesOf) -> ProjectQuotas:
     """Change a project's limits. A null limit reverts to the default."""
     project_id, changes = names.project_id(call, project), _resolved(call.services, body.limits)
-    call.services.database.write(lambda conn: db.set_limits(conn, project_id, changes))
+    call.services.database.write(lambda conn: change_limits(conn, call.context, project_id, changes))
     return _of_project(call.services, names, project_id)
 
 

@@ -35,7 +35,7 @@ from jetbridge.model.times import read_time
 from jetbridge.model.waiting import PREEMPTIBLE_KEY, is_preemptible
 from jetbridge.quota import demand, reserved
 from jetbridge.sentences import Sentence
-from jetbridge.steps import evictions
+from jetbridge.steps import evictions, reservation_notices
 from jetbridge.views.reservations import (
     CreatedReservation,
     IdAndName,
@@ -148,7 +148,9 @@ def delete(key: str, call: ComputeCall) -> Response:
 
     def cancel(conn: Connection) -> None:
         queue.lock(conn)
-        reservations.cancel(conn, _find(call, conn, key), utcnow())
+        found, now = _find(call, conn, key), utcnow()
+        with reservation_notices.changing(conn, call.context, found, now):
+            reservations.cancel(conn, found, now)
 
     call.services.database.write(cancel)
     evictions.evict_overdue(call.services.database, call.services.bus, call.services.settings, "api")

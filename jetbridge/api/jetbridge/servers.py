@@ -60,7 +60,7 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
         reasons = {
             uuid: with_advice(services, context, failed[0], fault, names.user) for uuid, fault in reasons.items()
         }
-    sentences = server_sentences.of_servers(services, context, found)
+    sentences = server_sentences.of_servers(services, context, names, found)
     copies = {uuid: _COPY_STATES[step] for uuid, step in steps_taken if step in _COPY_STATES}
     shows_host = policy.allowed(context, SHOW_HOST)
 
@@ -104,7 +104,7 @@ def index(services: ServicesOf, context: ContextOf, names: NamesOf, host: str | 
     """List the ``servers`` with their devices.
 
     ``copy`` is ``waiting`` or ``running`` for a copy of the server's disks, ``volumes`` for one of a volume, or null.
-    ``progress`` is the percentage. ``sentence`` says why a server waits, is stopped or has failed, and is null otherwise.
+    ``progress`` is the percentage. ``sentence`` says why a server waits, is stopped or has failed, or that its host is down.
     """
     project = context.project_scope
     if host is not None:
@@ -174,7 +174,7 @@ def explanations(services: ServicesOf, key: str, context: ContextOf, names: Name
         note = confinement(conn, server, services.settings) if server.is_released and not server.deleted else None
         guest = guest_states(conn, context, [server])[server.uuid]
     fault = with_advice(services, context, server, fault, names.user) if fault else None
-    sentence = server_sentences.of_servers(services, context, [server]).get(server.uuid)
+    sentence = server_sentences.of_servers(services, context, names, [server]).get(server.uuid)
     waits = []
     if queued is not None:
         waits = [

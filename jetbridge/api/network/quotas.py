@@ -17,6 +17,7 @@ from jetbridge.db import quotas as db
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid
 from jetbridge.quota import networks as quota
+from jetbridge.quota.changes import change_limits, reset_limits
 from jetbridge.quota.resources import NETWORK_RESOURCES, UNLIMITED
 
 RESOURCES = (*NETWORK_RESOURCES, "router", "router_route", "subnetpool", "rbac_policy")
@@ -59,7 +60,7 @@ def details(services: ServicesOf, project: Line, context: ContextOf) -> Any:
 
 
 @router.put("", dependencies=[needs("update_quota")])
-def update(services: ServicesOf, project: Line, body: UpdateQuota) -> Any:
+def update(services: ServicesOf, context: ContextOf, project: Line, body: UpdateQuota) -> Any:
     changes = body.quota.model_extra or {}
     if unknown := changes.keys() - set(RESOURCES):
         raise Invalid(f"Unknown quota resource {shorten(min(unknown))}: use {', '.join(RESOURCES)}.")
@@ -70,16 +71,16 @@ def update(services: ServicesOf, project: Line, body: UpdateQuota) -> Any:
                 raise Invalid(
                     f"Quota limit {changes[name]} for {name} is below the {used} in use. Use force to set it anyway."
                 )
-        db.set_limits(conn, project, changes)
+        change_limits(conn, context, project, changes)
         return _filled(quota.limits(conn, project))
 
     return {"quota": services.database.write(write)}
 
 
 @router.delete("", dependencies=[needs("delete_quota")])
-def delete(services: ServicesOf, project: Line) -> Response:
+def delete(services: ServicesOf, context: ContextOf, project: Line) -> Response:
     """Revert to the defaults."""
-    services.database.write(lambda conn: db.reset(conn, project, RESOURCES))
+    services.database.write(lambda conn: reset_limits(conn, context, project, RESOURCES))
     return Response(status_code=204)
 
 

@@ -14,6 +14,7 @@ from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.db import quotas
 from jetbridge.quota import volumes
+from jetbridge.quota.changes import change_limits, reset_limits
 from jetbridge.quota.resources import PER_VOLUME_GIGABYTES, UNLIMITED, VOLUME_RESOURCES, Allowance
 
 SHOW, UPDATE = "volume_extension:quotas:show", "volume_extension:quotas:update"
@@ -90,13 +91,13 @@ def defaults(services: ServicesOf, project: Line) -> Any:
 
 @router.put("/v3/os-quota-sets/{project}", dependencies=[needs(UPDATE)])
 def update(services: ServicesOf, project: Line, body: UpdateQuotas, context: ContextOf) -> Any:
-    services.database.write(lambda conn: quotas.set_limits(conn, project, body.quota_set.changes()))
+    services.database.write(lambda conn: change_limits(conn, context, project, body.quota_set.changes()))
     return show(services, project, context)
 
 
 @router.delete("/v3/os-quota-sets/{project}", dependencies=[needs("volume_extension:quotas:delete")])
-def delete(services: ServicesOf, project: Line) -> Response:
-    services.database.write(lambda conn: quotas.reset(conn, project, RESOURCES))
+def delete(services: ServicesOf, context: ContextOf, project: Line) -> Response:
+    services.database.write(lambda conn: reset_limits(conn, context, project, RESOURCES))
     return Response()
 
 

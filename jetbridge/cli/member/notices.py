@@ -32,9 +32,9 @@ def list_notices(
 ) -> None:
     """Show your notices, or have them sent to you.
 
-    A notice says that your server has started after a wait, will be stopped
-    soon or was stopped, or that your reservation has begun or is at risk.
-    Admins are also told of faults.
+    You are told when you lose or gain something that you did not cause: your
+    turn has come, a stop is near, a host is down, or someone has changed your
+    server or reservation. Admins are also told of faults.
 
     [bold]Examples[/bold]
 

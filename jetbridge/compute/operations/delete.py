@@ -14,6 +14,7 @@ from jetbridge.db import consumers, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError, PlacementUnavailable
 from jetbridge.model.claim import Claim
+from jetbridge.steps import notice_events
 from jetbridge.steps.runner import Job
 
 logger = logging.getLogger(__name__)
@@ -35,7 +36,8 @@ def delete(host: AgentHost, job: Job, waits: StopWaits, report: Callable[[], Non
         deallocated = _deallocate(host, job)
 
     def mark_deleted(conn: Connection) -> None:
-        servers.soft_delete(conn, server.uuid, nics=bool(server.networks), job=server.job is not None)
+        if servers.soft_delete(conn, server.uuid, nics=bool(server.networks), job=server.job is not None):
+            notice_events.server_deleted(conn, server, context)
         if deallocated:
             consumers.forget_unless_building(conn, server.uuid)
         job.complete(conn)

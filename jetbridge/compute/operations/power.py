@@ -28,7 +28,7 @@ from jetbridge.model.job import SHUTDOWN_SECONDS
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import storing
-from jetbridge.steps import evictions, turns, workflows
+from jetbridge.steps import evictions, notice_events, turns, workflows
 from jetbridge.steps.runner import Job
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest import parse_domain
@@ -279,6 +279,8 @@ def record_state(host: AgentHost, server: Server, info: DomainInfo | None) -> bo
 
     def write(conn: Connection) -> tuple[bool, Operation | None]:
         changed = servers.transition(conn, server.uuid, event, now=host.now(), paused_on_full_disk=full_disk)
+        if changed:
+            notice_events.state_observed(conn, server, powered_off=info is not None and info.powered_off)
         if changed and must_release:
             return True, turns.begin_release(conn, context, servers.get(conn, server.uuid))
         return changed, None

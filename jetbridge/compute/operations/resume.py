@@ -16,6 +16,7 @@ from jetbridge.model import states
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import VmState
+from jetbridge.model.workflow import storing
 from jetbridge.steps import workflows
 from jetbridge.steps.runner import Runner
 
@@ -89,4 +90,6 @@ def _begin(
     else:  # ERROR: a device was missing
         is_last = [action.request_id for action in actions.of_server(conn, uuid, limit=1)] == [last_request_id]
         should_resume = is_last and server.vm_state in (VmState.STOPPED, VmState.ERROR)
-    return workflows.begin(conn, context, server, "start", transition=states.RESUME) if should_resume else None
+    if not should_resume:
+        return None
+    return workflows.begin(conn, context, server, "start", storing(resumed=True), transition=states.RESUME)

@@ -122,6 +122,8 @@ class Details:
     upload: UploadLocation | None = None  # of restored disks that replace an image
     error_host: str | None = None  # the host whose step raised the first error
     search: dict[str, Any] | None = None  # a ``HostSearch``
+    was_on: bool = False  # the guest ran, or was paused, when the action began
+    resumed: bool = False  # the host starts the guest after its own boot
 
     @classmethod
     def from_stored(cls, stored: Mapping[str, Any]) -> Details:

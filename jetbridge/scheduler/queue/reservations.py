@@ -40,7 +40,7 @@ from jetbridge.quota.resources import Allowance
 from jetbridge.rpc import payloads, replies
 from jetbridge.scheduler.queue.reader import RELEASING_OPERATIONS, StateReader, to_policy
 from jetbridge.scheduler.queue.view import QueueView
-from jetbridge.steps import notice_events
+from jetbridge.steps import notice_events, reservation_notices
 
 logger = logging.getLogger(__name__)
 
@@ -93,13 +93,14 @@ class Reservations:
         placed = [each._replace(hosts=found.hosts) for each, found in _placements(view.state)]
         new = replace(new, hosts=tuple(sorted(decided.hosts)), delay=decided.delay, early=decided.early)
         reservations.create(conn, new)
+        reservation_notices.created(conn, context, new, now)
         _store_review(conn, replace(view.state, reservations=[*placed, to_policy(new, kind)]))
         return {"granted": True, "earliest": None, "reason": ""}
 
     def handle_change(self, context: RequestContext, payload: payloads.ChangeReservation) -> replies.Change:
         """Move a reservation's end, unless that breaks a promise. Raises ``Conflict``, ``Forbidden`` and ``OverQuota``."""
         self.reader.read()
-        return self.reader.locked(partial(_change, payload))
+        return self.reader.locked(partial(_change, context, payload))
 
     def handle_review(self, context: RequestContext, payload: payloads.Empty) -> replies.Done:
         self.review(self.reader.read())
@@ -122,7 +123,7 @@ class Reservations:
     def handle_extend(self, context: RequestContext, payload: payloads.ExtendTimeLimit) -> replies.Done:
         """Store an extension that the API has allowed. Raises ``Conflict``."""
         self.reader.read()
-        self.reader.locked(partial(_extend, payload))
+        self.reader.locked(partial(_extend, context, payload))
         return {}
 
 
@@ -149,7 +150,9 @@ def _require_length(conn: Connection, state: State, reservation: Reservation, li
         )
 
 
-def _change(payload: payloads.ChangeReservation, conn: Connection, view: QueueView) -> replies.Change:
+def _change(
+    context: RequestContext, payload: payloads.ChangeReservation, conn: Connection, view: QueueView
+) -> replies.Change:
     state, end = view.state, datetime.fromisoformat(payload["end"])
     others = {each.id: each for each in reservations.current(conn, state.now)}
     old, running = (
@@ -167,8 +170,9 @@ def _change(payload: payloads.ChangeReservation, conn: Connection, view: QueueVi
         stop, turnover = latest_stop(state, running[old.id], end), timedelta(seconds=state.rules.turnover)
         if stop + turnover < end:  # it bears the hand-over, but no more than that
             return {"changed": False, "latest": max(stop + turnover if stop > old.stop else stop, old.end).isoformat()}
-    reservations.set_end(conn, old.id, end, round((end - stop).total_seconds()), state.now)
-    _store_review(conn, with_end(state, old.id, stop))
+    with reservation_notices.changing(conn, context, old, state.now):
+        reservations.set_end(conn, old.id, end, round((end - stop).total_seconds()), state.now)
+        _store_review(conn, with_end(state, old.id, stop))
     return {"changed": True, "latest": None}
 
 
@@ -215,7 +219,7 @@ def _store_review(conn: Connection, state: State) -> None:
     moved, chains = _changes(conn, state)
     for uuid, found in moved.items():
         if found.missing:
-            notice_events.reservation_at_risk(conn, uuid, state.now)
+            reservation_notices.at_risk(conn, uuid, state.now)
         reservations.place(conn, uuid, found.hosts, found.missing, found.reason, state.now)
         if found.missing:
             logger.warning("Reservation %s is at risk: no host has room for %d of its servers", uuid, found.missing)
@@ -226,7 +230,7 @@ def _store_review(conn: Connection, state: State) -> None:
     reservations.close(conn, state.now)
 
 
-def _extend(payload: payloads.ExtendTimeLimit, conn: Connection, view: QueueView) -> None:
+def _extend(context: RequestContext, payload: payloads.ExtendTimeLimit, conn: Connection, view: QueueView) -> None:
     server = servers.get(conn, payload["server_uuid"])  # the row lock excludes a stop at the deadline
     timer, refused = time_limits.of_server(conn, server), f"Cannot extend server {server.display_name}"
     deadline, wanted = timer.deadline(server.flavor) if timer else None, datetime.fromisoformat(payload["deadline"])
@@ -253,3 +257,4 @@ def _extend(payload: payloads.ExtendTimeLimit, conn: Connection, view: QueueView
         remedy = "shorter" if seconds > 0 else None
         raise error.with_sentence("refused.extension_promised", at=max(latest, view.state.now), remedy=remedy)
     time_limits.save(conn, server.uuid, timer.extended(server.flavor, round((wanted - deadline).total_seconds())))
+    notice_events.record_action(conn, context, server, "extend_deadline")

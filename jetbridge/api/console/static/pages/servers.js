@@ -41,10 +41,12 @@ export const loadWaiting = async (servers) =>
 /** @param {Server[]} servers @param {QueueEntryView[]} waiting */
 export const pollSeconds = (servers, waiting) => (servers.filter(isBusy).length > waiting.length ? 1 : 5);
 
-/** @param {Server} server @param {QueueEntryView[]} waiting @param {GuestState} [guest] */
+/** @param {Server} server @param {QueueEntryView[]} waiting @param {GuestState & {sentence?: SentenceView | null}} [guest] */
 export function statusBadge(server, waiting = [], guest = undefined) {
   const [task, footprint] = [server["OS-EXT-STS:task_state"], server["jetbridge:footprint"]];
   if (waiting.some((each) => each.server_id === server.id)) return badge("Waiting", "warn");
+  if (guest?.sentence?.code === "unavailable.host_down" && !["SHUTOFF", "ERROR"].includes(server.status))
+    return badge("Host down", "bad");
   if (!task && footprint === "disks_only" && server.status === "SHUTOFF") return badge("Stopped and released", "quiet");
   const preparing = !task && server.status === "ACTIVE" && preparation(guest);
   if (preparing) return badge(`${preparing}…`, "info");
