@@ -67,8 +67,9 @@ class Outbox:
 
     def poll(self) -> None:
         """Queue the new notices, and start sending. It waits for no server."""
-        while not self._stopping and self._has_new_notices():
-            self._database.write(partial(_dispatch, admins=self._members.known_admins()))
+        while not self._stopping and (new := self._new_notices()):
+            admins, recipients = self._members.known_admins(), self._members.recipients(new)
+            self._database.write(partial(_dispatch, admins=admins, recipients=recipients))
         with self._database.read() as conn:
             due = deliveries.channels_with_due(conn, utcnow())
         with self._lock:
@@ -97,9 +98,9 @@ class Outbox:
         for thread in self._threads.values():
             thread.join(max(end - time.monotonic(), 0))
 
-    def _has_new_notices(self) -> bool:
+    def _new_notices(self) -> list[Notice]:
         with self._database.read() as conn:
-            return bool(notices.undispatched(conn, 1))
+            return notices.undispatched(conn, DISPATCHED_AT_ONCE)
 
     def _drain(self, name: str) -> None:
         try:
@@ -132,7 +133,8 @@ class Outbox:
 
     def _send(self, claim: _Claim) -> Failure | None:
         try:
-            message = messages.of_notices(claim.notices, self._public_endpoint, claim.channel, self._members.names())
+            named = self._members.named(self._database, claim.notices)
+            message = messages.of_notices(named, self._public_endpoint, claim.channel, self._members.names())
         except Exception:  # one bad notice must not block the channel
             logger.exception("Could not write the message for notices %s", [each.id for each in claim.notices])
             return Failure("Jetbridge could not write the message. See its log", of_message=True)
@@ -193,25 +195,27 @@ def after(channel: Channel, failure: Failure | None, now: datetime) -> Channel:
     return replace(channel, error=failure.reason, failing_since=since, retry_at=next_try(since, now, CHANNEL_RETRY))
 
 
-def _dispatch(conn: Connection, admins: Collection[str]) -> None:
+def _dispatch(conn: Connection, admins: Collection[str], recipients: Mapping[int, Collection[str]]) -> None:
+    """A project's notice that is newer than ``recipients`` is left for the next call."""
     channels.lock(conn)
     new, users = notices.undispatched(conn, DISPATCHED_AT_ONCE), mailboxes.enabled(conn)
+    new = [each for each in new if each.project_id is None or each.id in recipients]
     queued = [
         Delivery(channel.name, user_id, notice.id, notice.is_warning, notice.created_at)
         for channel in channels.listing(conn)
         for notice in filter(channel.carries, new)
-        for user_id in _recipients(channel, notice, users, admins)
+        for user_id in _recipients(channel, notice, users, recipients.get(notice.id, admins))
     ]
     deliveries.add(conn, queued)
     notices.mark_dispatched(conn, [notice.id for notice in new])
 
 
 def _recipients(
-    channel: Channel, notice: Notice, users: Mapping[str, Mailbox], admins: Collection[str]
+    channel: Channel, notice: Notice, users: Mapping[str, Mailbox], addressed: Collection[str]
 ) -> Iterator[str]:
     if not channel.is_mail:
         yield ""
     elif notice.project_id is None:
-        yield from (user_id for user_id, mailbox in users.items() if mailbox.was_admin or user_id in admins)
-    elif notice.user_id in users:
-        yield str(notice.user_id)
+        yield from (user_id for user_id, mailbox in users.items() if mailbox.was_admin or user_id in addressed)
+    else:
+        yield from sorted(users.keys() & addressed)

@@ -69,9 +69,9 @@ FAULTS = {
         seed=11,
     ),
     "a_preemption_has_no_notice": Fault(
-        "jetbridge/steps/notice_events.py",
-        "if cause and (server.is_released",
-        "if cause and not details.preempted and (server.is_released",
+        "jetbridge/model/causes.py",
+        "if cause is None or",
+        "if cause is None or details.preempted or",
         "by preemption has 0 notices",
         seed=1,
     ),

@@ -12,6 +12,13 @@ class Notices(Loads, ReservationClient):
         """Return the user's notices, the oldest first."""
         return self.ok("GET", NOTICES, user=user, params=query)["notices"][::-1]
 
+    def remove(self, server):
+        """Delete the server as its owner, who then gets no notice. The admin deletes one that the owner may not."""
+        owner = self.ok("GET", f"/jetbridge/v1/servers/{server}")["server"]["user"]
+        if not self.send("DELETE", f"/servers/{server}", user=owner).is_success:
+            self.cloud.delete(server)
+        self.cloud.wait_gone(server)
+
     def codes(self, user="ana", **query):
         return [each["sentence"]["code"] for each in self.notices(user, **query)]
 

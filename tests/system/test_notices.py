@@ -230,7 +230,7 @@ def test_a_short_time_limit_is_announced_at_each_start(site):
 def test_an_admins_short_limit_is_announced_at_once(site):
     server = site.run(site.flavor(gpus(1)))
     site.ok("PUT", f"/jetbridge/v1/servers/{server}/deadline", {"limit": "4m"})
-    assert site.codes(current=True) == ["soon.time_limit"]
+    assert site.codes(current=True) == ["soon.time_limit", "changed.server"]
 
 
 @one_process
