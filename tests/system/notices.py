@@ -12,10 +12,16 @@ class Notices(Loads, ReservationClient):
         """Return the user's notices, the oldest first."""
         return self.ok("GET", NOTICES, user=user, params=query)["notices"][::-1]
 
+    def owner(self, server):
+        return self.ok("GET", f"/jetbridge/v1/servers/{server}")["server"]["user"]
+
+    def act(self, server, action, argument=None):
+        """Act as the server's owner, who then gets no notice."""
+        self.ok("POST", f"/servers/{server}/action", {action: argument}, self.owner(server))
+
     def remove(self, server):
         """Delete the server as its owner, who then gets no notice. The admin deletes one that the owner may not."""
-        owner = self.ok("GET", f"/jetbridge/v1/servers/{server}")["server"]["user"]
-        if not self.send("DELETE", f"/servers/{server}", user=owner).is_success:
+        if not self.send("DELETE", f"/servers/{server}", user=self.owner(server)).is_success:
             self.cloud.delete(server)
         self.cloud.wait_gone(server)
 

@@ -245,7 +245,7 @@ def test_an_idle_warning_holds_until_the_server_is_busy_or_kept_and_precedes_the
     site.live(UNTIL_WARNED - 1, {server: IDLE})
     [second] = site.notices(current=True)
     assert not is_true(site, first)
-    site.postpone(server, "1m").raise_for_status()
+    site.postpone(server, "1m", "ana").raise_for_status()
     assert not is_true(site, second)
 
     site.live(1 + UNTIL_DUE, {server: IDLE})
@@ -285,7 +285,12 @@ def test_a_reservation_begins_and_its_end_is_announced_before_its_server_stops(s
     site.pass_time(hours=1)
     site.pass_time(hours=1)
     site.wait_released(server)
-    assert site.codes("ali") == ["soon.reservation_end", "soon.reservation_end", "stopped.reservation_end"]
+    assert site.codes("ali") == [
+        "soon.reservation_end",
+        "changed.reservation",
+        "soon.reservation_end",
+        "stopped.reservation_end",
+    ]
     assert site.codes() == ["reservation.begins"]
     assert not is_true(site, begun)
 
