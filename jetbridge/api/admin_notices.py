@@ -19,12 +19,13 @@ from jetbridge.api.jetbridge import backups, space
 from jetbridge.api.middleware.auth import Principal
 from jetbridge.api.services import ApiServices
 from jetbridge.api.shortages import TIMEOUT_SECONDS
-from jetbridge.db import device_health, fleet_health, locks, notices, queue, servers
+from jetbridge.db import channels, deliveries, device_health, fleet_health, locks, notices, queue, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.notice import FAULT_CHECK_SECONDS, FAULT_ENDS_AFTER, NEVER_SEEN, Kind, Notice, event_of
+from jetbridge.model.sending import FAULT_AFTER
 from jetbridge.model.server import Server
 from jetbridge.pci.device import Condition
 from jetbridge.rpc.replies import KeptDevices
@@ -76,6 +77,7 @@ class FaultWatch:
         finders: dict[Kind, Callable[[Connection], Iterator[Fault]]] = {
             Kind.HOST_DOWN: self._down_hosts,
             Kind.CARD_QUARANTINED: self._quarantined_cards,
+            Kind.CHANNEL_FAILING: _failing_channels,
             Kind.DISK_LOW: self._low_disks,
             Kind.CERTIFICATE_EXPIRING: self._expiring_certificate,
             Kind.BACKUP_FAILED: self._failed_backup,
@@ -157,6 +159,17 @@ class FaultWatch:
             yield Fault("backup", Sentence.of("fault.backup_failed", detail=" ".join(error.split()).rstrip(".")))
         elif summary["overdue"]["count"]:
             yield Fault("backup", Sentence.of("fault.backup_missed", hours=summary["recent_hours"]))
+
+
+def _failing_channels(conn: Connection) -> Iterator[Fault]:
+    for channel in channels.listing(conn):
+        if (outage := deliveries.outage(conn, channel)) is None:
+            continue
+        since, error = outage
+        if utcnow() - since >= FAULT_AFTER:
+            arguments = f"{channel.name} --to ADDRESS" if channel.is_mail else channel.name
+            fields = {"channel": channel.name, "detail": error, "arguments": arguments}
+            yield Fault(channel.name, Sentence("fault.channel_failing", fields).with_fields(at=since), ("channel",))
 
 
 def _kept_devices(kept: Mapping[str, KeptDevices], user_names: Mapping[str, str], conn: Connection) -> Iterator[Fault]:

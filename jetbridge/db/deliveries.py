@@ -10,7 +10,7 @@ from sqlalchemy.engine import Connection
 
 from jetbridge.db.codec import from_row, to_row
 from jetbridge.db.tables import deliveries
-from jetbridge.model.sending import GIVE_UP_AFTER, RATE_PERIOD, Backlog, Delivery, State
+from jetbridge.model.sending import GIVE_UP_AFTER, RATE_PERIOD, UNCONFIRMED_TRIES, Backlog, Channel, Delivery, State
 
 _d = deliveries.c
 _WAITS = _d.state == State.WAITING.value
@@ -58,6 +58,13 @@ def postpone(conn: Connection, message: Sequence[Delivery], until: datetime, err
     conn.execute(deliveries.update().where(_in(message)).values(retry_at=until, error=error))
 
 
+def count_unconfirmed(conn: Connection, message: Sequence[Delivery], now: datetime) -> None:
+    """Count an attempt that may have arrived, and give up the notices for which it was the last."""
+    conn.execute(deliveries.update().where(_in(message)).values(unconfirmed=_d.unconfirmed + 1))
+    used_up = deliveries.update().where(_in(message), _d.unconfirmed >= UNCONFIRMED_TRIES)
+    conn.execute(used_up.values(state=State.GIVEN_UP.value, ended_at=now))
+
+
 def retry_now(conn: Connection, channel: str) -> None:
     conn.execute(deliveries.update().where(_WAITS, _d.channel == channel).values(retry_at=None))
 
@@ -85,6 +92,17 @@ def backlog(conn: Connection, channel: str) -> Backlog:
     count, refused, refusal = conn.execute(waiting).one()
     given_up = conn.scalar(sa.select(sa.func.count()).where(_GIVEN_UP, of_channel))
     return Backlog(count, refused, given_up or 0, refusal)
+
+
+def outage(conn: Connection, channel: Channel) -> tuple[datetime, str] | None:
+    """Return since when and why a channel sends nothing: it fails as a whole, or each of its messages does."""
+    if channel.failing_since and channel.error:
+        return channel.failing_since, channel.error
+    failed = sa.select(_d.created_at, _d.error).where(_d.channel == channel.name, _d.error.is_not(None))
+    if channel.sent_at:
+        failed = failed.where(_d.created_at > channel.sent_at)
+    first = conn.execute(failed.order_by(_d.created_at).limit(1)).first()
+    return (first.created_at, first.error) if first else None
 
 
 def _in(message: Sequence[Delivery]) -> sa.ColumnElement[bool]:

@@ -35,6 +35,7 @@ class Kind(enum.StrEnum):
     HOST_DOWN = "host_down"
     CARD_QUARANTINED = "card_quarantined"
     BACKUP_FAILED = "backup_failed"
+    CHANNEL_FAILING = "channel_failing"
     DISK_LOW = "disk_low"
     CERTIFICATE_EXPIRING = "certificate_expiring"
     DEVICES_KEPT = "devices_kept"
@@ -75,6 +76,7 @@ MIN_LEAD, MAX_LEAD = timedelta(minutes=5), timedelta(hours=1)
 FAULT_CHECK_SECONDS = {
     Kind.HOST_DOWN: 60,
     Kind.CARD_QUARANTINED: 60,
+    Kind.CHANNEL_FAILING: 60,
     Kind.DISK_LOW: 60,
     Kind.CERTIFICATE_EXPIRING: 60,
     Kind.DEVICES_KEPT: 60,
@@ -106,6 +108,7 @@ _TITLES = {
     Kind.HOST_DOWN: "Host {} is down",
     Kind.CARD_QUARANTINED: "Card {} is quarantined",
     Kind.BACKUP_FAILED: "The nightly backup has failed",
+    Kind.CHANNEL_FAILING: "Channel {} cannot send notices",
     Kind.DISK_LOW: "A disk of {} is nearly full",
     Kind.CERTIFICATE_EXPIRING: "The certificate of {} must be renewed",
     Kind.DEVICES_KEPT: "Host {} keeps free devices idle for the queue",

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from jetbridge.model.notice import Notice
+from jetbridge.model.notice import Kind, Notice
 
 MAIL = "mail"
 """The name of the one channel that sends to users' addresses. Every other channel is a chat."""
@@ -18,13 +18,18 @@ CHANNEL_RETRY = timedelta(minutes=2)
 """The longest wait for a channel that fails. It is shorter than the time that a warning gives."""
 MESSAGE_RETRY = timedelta(hours=1)
 """The longest wait for a message that the server has refused."""
+UNCONFIRMED_TRIES = 3
+"""How often a message is sent that may have arrived each time."""
+UNCONFIRMED_RETRY = timedelta(minutes=1)
+FAULT_AFTER = timedelta(minutes=3)
+"""How long a channel fails before the admins are told."""
 
 RATE_PERIOD = timedelta(hours=1)
 SINGLE_MESSAGES = 12
 """How many messages a recipient gets in ``RATE_PERIOD`` before notices are collected."""
 DIGEST_GAP = timedelta(minutes=10)
 WARNING_GAP = timedelta(seconds=30)
-DIGEST_NOTICES = 50
+DIGEST_NOTICES = 500
 
 
 @dataclass(frozen=True)
@@ -48,6 +53,8 @@ class Channel:
         return self.name == MAIL
 
     def carries(self, notice: Notice) -> bool:
+        if notice.kind is Kind.CHANNEL_FAILING and notice.name == self.name:
+            return False  # it could arrive only once it is untrue
         return self.is_mail or (self.for_admins if notice.project_id is None else notice.project_id in self.projects)
 
 

@@ -14,7 +14,7 @@ from jetbridge.db import channels, mailboxes
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import Conflict, Invalid, LimitReached, ServiceUnavailable
+from jetbridge.errors import Conflict, Invalid, JetbridgeError, LimitReached, ServiceUnavailable
 from jetbridge.identity.overrides import digest
 from jetbridge.model.context import RequestContext
 from jetbridge.model.sending import MAIL, Mailbox
@@ -36,7 +36,10 @@ class Address:
         self._context = context
 
     def request(self, text: str, user_name: str) -> None:
-        """Send a code to a new address. Only a user who can read that mail can confirm it."""
+        """Send a code to a new address. Only a user who can read that mail can confirm it.
+
+        A code that may have arrived is valid and counts. One that was not sent does not count.
+        """
         with self._database.read() as conn:
             if (channel := channels.find(conn, MAIL)) is None:
                 raise Conflict(
@@ -51,11 +54,13 @@ class Address:
                 raise ServiceUnavailable(
                     "The code was not sent, because the mail server does not work. Retry later, or tell an admin."
                 )
-        except ServiceUnavailable:
+            if failure and not failure.may_have_arrived:
+                raise Invalid(
+                    f"The code was not sent to {address}: {failure.reason}. Check the address, or tell an admin."
+                )
+        except JetbridgeError:
             self._change(lambda mailbox: replace(mailbox, codes_sent=max(mailbox.codes_sent - 1, 0)))
             raise
-        if failure:
-            raise Invalid(f"The code was not sent to {address}: {failure.reason}. Check the address.")
         end = utcnow() + DAY
         self._change(
             lambda old: replace(old, unconfirmed=address, code=digest(code), code_expires_at=end, wrong_codes=0)

@@ -1,7 +1,7 @@
 """Queues each new notice for its recipients, and sends what waits.
 
-Each channel with work gets a thread of its own, so a server that hangs delays only its own messages. A message is
-recorded as sent after the server has accepted it, so a kill in between repeats that one message.
+Each channel with work gets a thread of its own. It sends in order, but begins the next message if one is slow. A message
+is recorded as sent after the server has accepted it, so a kill repeats those that are in flight.
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ import logging
 import threading
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from concurrent.futures import FIRST_COMPLETED, Future, wait
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -20,7 +21,16 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError, ServiceUnavailable
 from jetbridge.model.notice import Notice
-from jetbridge.model.sending import CHANNEL_RETRY, MESSAGE_RETRY, Channel, Delivery, Mailbox, next_message, next_try
+from jetbridge.model.sending import (
+    CHANNEL_RETRY,
+    MESSAGE_RETRY,
+    UNCONFIRMED_RETRY,
+    Channel,
+    Delivery,
+    Mailbox,
+    next_message,
+    next_try,
+)
 from jetbridge.sending import messages, targets, transport
 from jetbridge.sending.failures import Failure
 from jetbridge.sending.members import Members
@@ -28,7 +38,10 @@ from jetbridge.steps.notice_truth import still_true
 
 logger = logging.getLogger(__name__)
 
-LEASE = timedelta(seconds=2 * transport.SEND_SECONDS)
+TIMEOUT_SECONDS = 60.0
+HEAD_START_SECONDS = 2.0
+"""How long a channel's next message waits for the one before it. This also bounds the number of connections."""
+LEASE = timedelta(seconds=TIMEOUT_SECONDS + 2 * transport.EXTRA_SECONDS)
 """How long other processes leave a channel to the one that has begun a message."""
 DISPATCHED_AT_ONCE = 200
 STOP_SECONDS = 5.0
@@ -43,6 +56,9 @@ class _Claim:
     address: str | None
     deliveries: Sequence[Delivery]
     notices: Sequence[Notice]
+
+
+_InFlight = dict[Future[Failure | None], _Claim]
 
 
 class Outbox:
@@ -103,42 +119,62 @@ class Outbox:
             return notices.undispatched(conn, DISPATCHED_AT_ONCE)
 
     def _drain(self, name: str) -> None:
+        in_flight: _InFlight = {}
+        while (has_more := self._step(name, in_flight)) or in_flight:
+            if not has_more:
+                wait(in_flight, HEAD_START_SECONDS, FIRST_COMPLETED)
+
+    def _step(self, name: str, in_flight: _InFlight) -> bool:
+        """Record the messages that have ended, and begin the next. Return False if there is none now."""
         try:
-            while not self._stopping and self._send_next(name):
-                pass
+            for outcome in [each for each in in_flight if each.done()]:
+                claim = in_flight.pop(outcome)
+                self._record(claim.channel, claim.deliveries, outcome.result(), is_last=not in_flight)
+            return not self._stopping and self._send_next(name, in_flight)
         except JetbridgeError as error:
             logger.error("Could not work on the notices of channel %s; will retry: %s", name, error.message)
         except Exception:
             logger.exception("Could not work on the notices of channel %s; will retry", name)
+        return False
 
-    def _send_next(self, name: str) -> bool:
-        """Send or drop the channel's next message. Return False if it has none now."""
+    def _send_next(self, name: str, in_flight: _InFlight) -> bool:
+        """Begin or drop the channel's next message. Return False if it has none now."""
         now = utcnow()
         with self._database.read() as conn:
             channel = channels.find(conn, name)
             if channel is None or not self._is_free(channel, now):
                 return False
-            chosen = next_message(deliveries.due(conn, name, now), deliveries.recent_messages(conn, name, now), now)
+            chosen = _choose(conn, name, in_flight.values(), now)
             found = notices.get(conn, [each.notice_id for each in chosen])
         if not chosen:
             return False
         try:
             found = self._members.readable(chosen[0].user_id, found) if channel.is_mail else found
         except ServiceUnavailable as error:
-            self._record(channel, chosen, Failure(error.message))
+            self._record(channel, chosen, Failure(error.message), is_last=not in_flight)
             return False
         if claim := self._database.write(lambda conn: self._claim(conn, name, chosen, found)):
-            self._record(claim.channel, claim.deliveries, self._send(claim))
+            outcome: Future[Failure | None] = Future()
+            threading.Thread(target=self._send_into, args=(claim, outcome), name="send", daemon=True).start()
+            in_flight[outcome] = claim
+            wait([outcome], HEAD_START_SECONDS)
         return True
+
+    def _send_into(self, claim: _Claim, outcome: Future[Failure | None]) -> None:
+        """An executor would do this, but its threads delay the service's exit."""
+        try:
+            outcome.set_result(self._send(claim))
+        except Exception as error:  # noqa: BLE001  the channel's thread logs it
+            outcome.set_exception(error)
 
     def _send(self, claim: _Claim) -> Failure | None:
         try:
             named = self._members.named(self._database, claim.notices)
-            message = messages.of_notices(named, self._public_endpoint, claim.channel, self._members.names())
+            message = messages.of_notices(named, self._public_endpoint, claim.channel, self._members.names(), utcnow())
         except Exception:  # one bad notice must not block the channel
             logger.exception("Could not write the message for notices %s", [each.id for each in claim.notices])
             return Failure("Jetbridge could not write the message. See its log", of_message=True)
-        return transport.send(claim.target, message, claim.address)
+        return transport.send(claim.target, message, claim.address, TIMEOUT_SECONDS)
 
     def _is_free(self, channel: Channel, now: datetime) -> bool:
         if channel.retry_at and channel.retry_at > now:
@@ -163,7 +199,9 @@ class Outbox:
         target = targets.decrypt(channel.secret, channels.key(conn))
         return _Claim(channel, target, mailbox.address, kept, [valid[each.notice_id] for each in kept])
 
-    def _record(self, used: Channel, message: Sequence[Delivery], failure: Failure | None) -> None:
+    def _record(self, used: Channel, message: Sequence[Delivery], failure: Failure | None, *, is_last: bool) -> None:
+        """Store a message's outcome. After the last one in flight, other processes may take the channel."""
+
         def write(conn: Connection) -> None:
             channels.lock(conn)
             now, channel = utcnow(), channels.find(conn, used.name)
@@ -171,28 +209,48 @@ class Outbox:
                 return
             if failure is None:
                 deliveries.mark_sent(conn, message, now)
+            elif failure.may_have_arrived:
+                deliveries.postpone(conn, message, now + UNCONFIRMED_RETRY, failure.reason)
+                deliveries.count_unconfirmed(conn, message, now)
             elif failure.of_message:
                 since = max(each.created_at for each in message)
                 longest = CHANNEL_RETRY if any(each.is_warning for each in message) else MESSAGE_RETRY
                 deliveries.postpone(conn, message, next_try(since, now, longest), failure.reason)
-            if channel.sender == self._owner:
+            if is_last and channel.sender == self._owner:
                 channel = replace(channel, sender=None, sender_until=None)
-            channels.save(conn, after(channel, failure, now) if channel.secret == used.secret else channel)
+            if channel.secret == used.secret:
+                channel = after(channel, failure, now)
+            channels.save(conn, channel)
 
         self._database.write(write)
         if failure and failure.reason != used.error:
-            logger.warning("Could not send a notice through channel %s; will retry: %s", used.name, failure.reason)
+            logger.warning("Could not send a notice through channel %s: %s", used.name, failure.reason)
         elif used.error and not failure:
             logger.info("Channel %s works again", used.name)
 
 
 def after(channel: Channel, failure: Failure | None, now: datetime) -> Channel:
-    """Return the channel's health after an attempt to send."""
-    if failure is None or failure.of_message:
-        sent_at = channel.sent_at if failure else now
-        return replace(channel, sent_at=sent_at, error=None, failing_since=None, retry_at=None)
+    """Return the channel's health after an attempt to send.
+
+    No outcome shortens a pause, because the server may have asked for it in its reply to another message.
+    """
+    if failure is None:
+        return replace(channel, sent_at=now, error=None, failing_since=None)
+    if failure.of_message and not failure.wait:
+        return channel if failure.may_have_arrived else replace(channel, error=None, failing_since=None)
     since = channel.failing_since or now
-    return replace(channel, error=failure.reason, failing_since=since, retry_at=next_try(since, now, CHANNEL_RETRY))
+    retry_at = now + failure.wait if failure.wait else next_try(since, now, CHANNEL_RETRY)
+    return replace(channel, error=failure.reason, failing_since=since, retry_at=max(retry_at, channel.retry_at or now))
+
+
+def _choose(conn: Connection, name: str, in_flight: Collection[_Claim], now: datetime) -> list[Delivery]:
+    """Choose the next message as if those in flight had just been sent."""
+    taken = {(each.user_id, each.notice_id) for claim in in_flight for each in claim.deliveries}
+    waiting = [each for each in deliveries.due(conn, name, now) if (each.user_id, each.notice_id) not in taken]
+    sent = deliveries.recent_messages(conn, name, now)
+    for claim in in_flight:
+        sent.setdefault(claim.deliveries[0].user_id, []).append(now)
+    return next_message(waiting, sent, now)
 
 
 def _dispatch(conn: Connection, admins: Collection[str], recipients: Mapping[int, Collection[str]]) -> None:

@@ -17,15 +17,18 @@ from jetbridge.sending import messages, targets, transport
 from jetbridge.sending.failures import Failure
 from jetbridge.sending.outbox import after
 
+TIMEOUT_SECONDS = 30.0
+"""Shorter than the outbox's, because a client waits for the result."""
+
 _waiting_requests = threading.BoundedSemaphore(4)
 
 
-def _send_now(target: targets.Target, message: transport.Message, address: str | None) -> Failure | None:
+def _send_now(target: targets.Target, message: messages.Message, address: str | None) -> Failure | None:
     """Send within a request. Few may do so at once, so that a server that hangs cannot take the API's threads."""
     if not _waiting_requests.acquire(blocking=False):
         raise ServiceUnavailable("Other requests are waiting for a mail server or a chat service. Retry in a minute.")
     try:
-        return transport.send(target, message, address)
+        return transport.send(target, message, address, TIMEOUT_SECONDS)
     finally:
         _waiting_requests.release()
 
@@ -52,7 +55,7 @@ def add(database: Database, new: Channel, target: targets.Target, address: str |
     with database.read() as conn:
         others(conn)
     if failure := _send_now(target, messages.test(new), address):
-        raise Invalid(f"The test message was not sent: {failure.reason}. Nothing was changed.")
+        raise Invalid(f"The test message failed: {failure.reason}. Nothing was changed.")
     return database.write(write)
 
 
@@ -65,12 +68,17 @@ def send_test(database: Database, name: str, address: str | None) -> None:
     if address and not tested.is_mail:
         raise Invalid(f"Channel {name} is a chat, which has no e-mail address. Leave the address out.")
     if failure := send_through(database, tested, messages.test(tested), address):
-        raise Conflict(f"The test message was not sent: {failure.reason}.")
-    _change(database, name, lambda conn, _: deliveries.retry_now(conn, name))
+        raise Conflict(f"The test message failed: {failure.reason}.")
+    _change(database, name, _resume)
+
+
+def _resume(conn: Connection, channel: Channel) -> None:
+    channels.save(conn, replace(channel, retry_at=None))
+    deliveries.retry_now(conn, channel.name)
 
 
 def send_through(
-    database: Database, channel: Channel, message: transport.Message, address: str | None
+    database: Database, channel: Channel, message: messages.Message, address: str | None
 ) -> Failure | None:
     """Send within a request, and record what that shows of the channel's health."""
     with database.read() as conn:

@@ -1,26 +1,25 @@
-"""Sends one message through Apprise, which is imported at the first use."""
+"""Sends one message, as a post or through Apprise, which is imported at the first use."""
 
 from __future__ import annotations
 
 import logging
 import re
 import threading
-from dataclasses import dataclass
 from functools import cache
 from typing import Any
 from urllib.parse import quote
 
+from jetbridge.db.clock import utcnow
 from jetbridge.errors import Invalid
-from jetbridge.sending import failures
+from jetbridge.sending import failures, posts
 from jetbridge.sending.failures import Failure
+from jetbridge.sending.messages import Message
 from jetbridge.sending.targets import Chat, MailServer, Target
 
 logger = logging.getLogger(__name__)
 
-SEND_SECONDS = 45.0
-"""The limit for one message. Apprise's own timeouts apply to each read, so a slow server could extend them forever."""
-READ_SECONDS = 30.0
-"""Apprise waits 4 s for a chat. A slower one would get each message again and again."""
+EXTRA_SECONDS = 15.0
+"""What a whole message may take beyond one read. A slow server could otherwise answer bit by bit forever."""
 
 SERVICES = {
     "Slack": ("slack",),
@@ -42,36 +41,38 @@ SERVICES = {
 REFUSED_OPTIONS = {
     "template": "it reads a file on the controller",
     "attach": "notices have no attachments",
-    **dict.fromkeys(("format", "emojis", "overflow"), "Jetbridge sends plain text, and splits it itself"),
+    **dict.fromkeys(("format", "emojis", "overflow"), "Jetbridge sends plain text, and keeps it short"),
     **dict.fromkeys(("retry", "wait", "optional", "cto", "rto"), "Jetbridge has its own timeouts and retries"),
 }
 
 _ADDRESS = re.compile(r"[\w+-][\w+'-]*(\.[\w+'-]+)*@[a-z0-9-]+(\.[a-z0-9-]+)+", re.ASCII)
 """Narrower than the standard, because a server may relay on % or !."""
+_ONLY_MARKDOWN = ("Rocket.Chat", "Teams", "Webex")
+"""Apprise escapes plain text for these, which breaks commands and links. Users' text is inert already."""
 _SECURE_MODES = {"starttls": "starttls", "tls": "ssl", "none": "insecure"}
-
-
-@dataclass(frozen=True)
-class Message:
-    subject: str
-    body: str
-    is_warning: bool = False
 
 
 def chat_service(chat: Chat) -> str:
     """Return the name of the URL's service. Raises ``Invalid``, without repeating the URL."""
     parsed = _apprise().plugins.url_to_dict(chat.url) or {}
-    service = next((name for name, schemes in SERVICES.items() if parsed.get("schema") in schemes), None)
-    if service is None:
+    if not (service := _service(chat)):
         raise Invalid(
             "The URL is not one of a supported chat service. Give the webhook URL of Slack, Discord, Teams or Google"
-            f" Chat, or an Apprise URL for one of: {', '.join(SERVICES)}. For a webhook, write jsons://HOST/PATH."
+            " Chat, or an Apprise URL for Matrix, Mattermost or Rocket.Chat. For a webhook, write jsons://HOST/PATH."
         )
     for option in REFUSED_OPTIONS.keys() & parsed["qsd"].keys():
-        raise Invalid(f"The URL's option {option} is not allowed, because {REFUSED_OPTIONS[option]}. Leave it out.")
-    if _plugin(chat, None) is None:
+        fix = f"To pass it to the webhook, write -{option}" if service == "webhook" else "Leave it out"
+        raise Invalid(f"The URL's option {option} is not allowed, because {REFUSED_OPTIONS[option]}. {fix}.")
+    if (plugin := _plugin(chat, None)) is None:
         raise Invalid(f"The URL is not complete or not valid for {service}. Copy it again.")
+    if posts.other_query(service, chat.url, plugin) and not posts.build(service, chat.url, plugin, Message("Test", "")):
+        raise Invalid(f"The URL's query has a parameter that cannot be passed on to {service}. Leave it out.")
     return service
+
+
+def _service(chat: Chat) -> str:
+    scheme = (_apprise().plugins.url_to_dict(chat.url) or {}).get("schema")
+    return next((name for name, schemes in SERVICES.items() if scheme in schemes), "")
 
 
 def mail_address(text: str) -> str:
@@ -97,36 +98,68 @@ def sender_address(text: str) -> str:
     return address
 
 
-def send(target: Target, message: Message, address: str | None = None) -> Failure | None:
-    """Send to the chat, or to ``address`` through the mail server. Return None after a success."""
+def send(target: Target, message: Message, address: str | None, timeout: float) -> Failure | None:
+    """Send to the chat, or to ``address`` through the mail server. Return None after a success.
+
+    The server may be silent for ``timeout`` seconds.
+    """
     outcome: list[Failure | None] = []
-    thread = threading.Thread(target=lambda: outcome.append(_send(target, message, address)), name="send", daemon=True)
+
+    def attempt() -> None:
+        try:
+            outcome.append(_send(target, message, address, timeout))
+        except Exception as error:  # noqa: BLE001  its text and its traceback could show the secret
+            logger.error("Sending failed with %s", type(error).__name__)
+            outcome.append(failures.UNKNOWN)
+
+    thread = threading.Thread(target=attempt, name="send", daemon=True)
     thread.start()
-    thread.join(SEND_SECONDS)
-    return outcome[0] if outcome else failures.TIMEOUT
+    thread.join(timeout + EXTRA_SECONDS)
+    return outcome[0] if outcome else failures.UNCONFIRMED
 
 
-def _send(target: Target, message: Message, address: str | None) -> Failure | None:
-    apprise = _apprise()
-    try:
-        plugin = _plugin(target, address)
-        plugin.overflow_mode = apprise.OverflowMode.SPLIT
-        plugin.socket_connect_timeout = plugin.socket_read_timeout = READ_SECONDS
-        result = apprise.Apprise(plugin).notify(
-            message.body,
-            message.subject,
-            apprise.NotifyType.WARNING if message.is_warning else apprise.NotifyType.INFO,
-            body_format=apprise.NotifyFormat.TEXT,
-            log_level=logging.DEBUG,
-        )
-    except Exception as error:  # noqa: BLE001  its text and its traceback could show the secret
-        logger.error("Apprise failed with %s", type(error).__name__)
-        return failures.UNKNOWN
+def _send(target: Target, message: Message, address: str | None, timeout: float) -> Failure | None:
+    apprise, plugin = _apprise(), _plugin(target, address)
+    service = _service(target) if isinstance(target, Chat) else "SMTP"
+    if isinstance(target, Chat) and (post := posts.build(service, target.url, plugin, message)):
+        return _post(post, plugin, timeout)
+    plugin.overflow_mode = apprise.OverflowMode.TRUNCATE  # of a split message, one refused part would repeat all
+    plugin.socket_connect_timeout = plugin.socket_read_timeout = timeout
+    result = apprise.Apprise(plugin).notify(
+        message.body,
+        message.subject,
+        apprise.NotifyType.WARNING if message.is_warning else apprise.NotifyType.INFO,
+        body_format=apprise.NotifyFormat.MARKDOWN if service in _ONLY_MARKDOWN else apprise.NotifyFormat.TEXT,
+        log_level=logging.DEBUG,
+    )
     if result:
         return None
     # The other lines repeat the message, in which a user's text could imitate a cause.
     log = [each.message for each in result.logs() if each.level != "DEBUG" or each.message.startswith("Socket Exc")]
     return failures.of_chat(log) if isinstance(target, Chat) else failures.of_mail(log)
+
+
+def _post(post: posts.Post, plugin: Any, timeout: float) -> Failure | None:
+    import requests
+
+    try:
+        with requests.request(
+            post.method,
+            post.url,
+            json=post.json,
+            data=post.form,
+            headers={"User-Agent": "Jetbridge", **post.headers},
+            auth=post.login,
+            verify=plugin.verify_certificate,
+            allow_redirects=plugin.redirects,
+            timeout=(EXTRA_SECONDS, timeout),
+            stream=True,  # only the status and the headers matter
+        ) as reply:
+            if 200 <= reply.status_code < 300:
+                return None
+            return failures.of_status(reply.status_code, failures.retry_after(reply.headers, utcnow()))
+    except requests.RequestException as error:
+        return failures.of_request(str(error))
 
 
 def _plugin(target: Target, address: str | None) -> Any:

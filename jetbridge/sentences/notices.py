@@ -87,6 +87,9 @@ _FOR_OWNERS = {
 _FOR_ADMINS = {
     "fault.host_down": Words("Host {host} is down. Check the machine, and run `jetbridge doctor` on it"),
     "fault.card_quarantined": Words("Card {address} of host {host} is quarantined. {detail}"),
+    "fault.channel_failing": Words(
+        "Channel {channel} has failed since {at:time}: {detail}. Try it with `jetbridge notices channel test {arguments}`"
+    ),
     "fault.disk_low": Words("A disk of {machine} is nearly full: {detail}. Delete unused images or servers"),
     "fault.certificate_expiring": Words(
         "The certificate {file} of {machine} is valid only until {at:time}. Renew it by {fix}"
@@ -102,6 +105,7 @@ _FOR_ADMINS = {
     "resolved.devices_kept": Words(f"Host {{host}} no longer keeps free devices idle{_PERIOD}"),
     "resolved.host_down": Words(f"Host {{host}} is no longer down{_PERIOD}"),
     "resolved.card_quarantined": Words(f"Card {{address}} of host {{host}} is no longer quarantined{_PERIOD}"),
+    "resolved.channel_failing": Words(f"Channel {{channel}} no longer fails{_PERIOD}"),
     "resolved.disk_low": Words(f"The disks of {{machine}} are no longer nearly full{_PERIOD}"),
     "resolved.certificate_expiring": Words("The certificate of {machine} no longer needs to be renewed"),
     "resolved.backup_failed": Words(f"The nightly backup no longer fails{_PERIOD}"),

@@ -4,8 +4,10 @@ from datetime import datetime, timedelta
 
 from playwright.sync_api import expect
 
+from jetbridge.cli.shared.times import local_time
 from jetbridge.db.clock import utcnow
 from tests.console.steps import act, boot_as, sign_in, visit
+from tests.zones import in_zone
 
 
 def test_a_member_sees_the_usage_and_quota_of_their_own_project(page, cloud):
@@ -34,3 +36,12 @@ def test_the_owner_sees_and_extends_a_deadline(page, cloud):
     later = datetime.fromisoformat(deadline.get_attribute("datetime")) + timedelta(hours=1)
     act(page, "Extend")
     expect(deadline).to_have_attribute("datetime", f"{later:%Y-%m-%dT%H:%M:%S}.000Z")
+
+
+def test_a_deadline_is_shown_as_a_command_shows_it(browser, cloud):
+    flavor = cloud.flavor("zoned", {"pci_passthrough:alias": "GPU:1", "jetbridge:time_limit": "2h"})
+    with browser.new_context(timezone_id="America/St_Johns", locale="de-DE") as context, in_zone("America/St_Johns"):
+        page = context.new_page()
+        sign_in(page, cloud, "member", f"servers/{boot_as(cloud, 'member', 's', flavor)}")
+        deadline = page.locator("time:visible").first
+        expect(deadline).to_have_text(local_time(deadline.get_attribute("datetime")))

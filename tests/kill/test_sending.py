@@ -23,7 +23,7 @@ def mail():
 @pytest.fixture
 def site(tmp_path, mail):
     cloud = KillableCloud(tmp_path, with_users(tmp_path))
-    cloud.write_fleet(fleet(host("h1", [gpu(1), gpu(2)])))
+    cloud.write_fleet(fleet(host("h1", [gpu(1), gpu(2), gpu(3)])))
     cloud.start()
     site = Sending(cloud)
     site.add_mail(mail, "ana")
@@ -58,12 +58,14 @@ def test_a_kill_after_the_commit_loses_no_notice(site, mail):
 
 
 @pytest.mark.ci
-def test_a_kill_during_the_sending_repeats_only_that_message(site, mail):
+def test_a_kill_during_the_sending_repeats_only_the_messages_in_flight(site, mail):
+    site.warned("sent")
+    site.settle()
     mail.answers.clear()
     site.warned("first")
     site.warned("second")
-    site.until_sent(lambda: mail.messages, "the mail server has the first warning")
+    site.until_sent(lambda: mail.having("Server second"), "the mail server has both warnings")
     site.cloud.kill()
     mail.answers.set()
     restart(site)
-    assert warned_of(mail) == ["first", "first", "second"]
+    assert sorted(warned_of(mail)) == ["first", "first", "second", "second", "sent"]

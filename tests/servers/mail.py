@@ -12,6 +12,7 @@ import ssl
 import threading
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from urllib.parse import parse_qsl
 
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
@@ -42,11 +43,14 @@ class MailServer(_Receiver):
 
     With ``certificates`` it requires STARTTLS, and with ``login``, a user and a password, it requires these too.
     It refuses the addresses in ``unknown``. While ``answers`` is cleared, it keeps a message but does not confirm it.
+    The same holds while its recipient is in ``slow``. It keeps a message to those in ``cut_off``, and hangs up.
+    ``replies`` has its refusal of the commands MAIL, RCPT or DATA.
     """
 
     def __init__(self, certificates=None, login=None, port=0):
         self.messages = []
-        self.unknown = set()
+        self.unknown, self.slow, self.cut_off = set(), set(), set()
+        self.replies = {}
         self.answers = threading.Event()
         self.answers.set()
         self._login = login
@@ -75,6 +79,7 @@ class MailServer(_Receiver):
 
     def stop(self):
         self.answers.set()
+        self.slow.clear()
         if self._controller:
             self._controller.stop()
             self._controller = None
@@ -98,37 +103,59 @@ class MailServer(_Receiver):
     def _authenticate(self, server, session, envelope, mechanism, data):
         return AuthResult(success=(data.login.decode(), data.password.decode()) == self._login, handled=False)
 
+    async def handle_MAIL(self, server, session, envelope, address, options):
+        envelope.mail_from = address
+        return self.replies.get("MAIL", "250 OK")
+
     async def handle_RCPT(self, server, session, envelope, address, options):
         if address in self.unknown:
             return "550 5.1.1 No such mailbox"
         envelope.rcpt_tos.append(address)
-        return "250 OK"
+        return self.replies.get("RCPT", "250 OK")
 
     async def handle_DATA(self, server, session, envelope):
+        if "DATA" in self.replies:
+            return self.replies["DATA"]
         message = email.message_from_bytes(envelope.content, policy=email.policy.default)
         message.recipients = envelope.rcpt_tos
         self.messages.append(message)
-        while not self.answers.is_set():
+        if self.cut_off & set(message.recipients):
+            server.transport.close()
+        while not self.answers.is_set() or self.slow & set(message.recipients):
             await asyncio.sleep(0.02)
         return "250 OK"
 
 
 class Webhook(_Receiver):
-    """Takes JSON at any path, and answers with ``status``. ``url`` is its Apprise URL, which holds ``TOKEN``."""
+    """Takes JSON or a form at any path, and answers with ``status`` and ``headers``.
+
+    ``url`` is its Apprise URL, which holds ``TOKEN``. ``requests`` also has the refused ones. Without a ``status`` it hangs
+    up, and while ``answers`` is cleared it does not confirm.
+    """
 
     TOKEN = "s3cr3t-t0ken"
 
     def __init__(self, port=0):
         self.messages = []
-        self.status = 200
+        self.requests = []
+        self.status, self.headers = 200, {}
+        self.answers = threading.Event()
+        self.answers.set()
         webhook = self
 
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self):
-                body, status = json.loads(self.rfile.read(int(self.headers["Content-Length"]))), webhook.status
+                text, status = self.rfile.read(int(self.headers["Content-Length"])).decode(), webhook.status
+                body = json.loads(text) if "json" in self.headers["Content-Type"] else dict(parse_qsl(text))
+                webhook.requests.append(self)
                 if status == 200:
                     webhook.messages.append(body)
+                webhook.answers.wait()
+                if status is None:
+                    return
                 self.send_response(status)
+                for name, value in webhook.headers.items():
+                    self.send_header(name, value)
                 self.end_headers()
                 self.wfile.write(self.path.encode())  # error pages often repeat the path
 
@@ -143,6 +170,7 @@ class Webhook(_Receiver):
         threading.Thread(target=self._server.serve_forever, args=(0.02,), daemon=True).start()
 
     def stop(self):
+        self.answers.set()
         self._server.shutdown()
         self._server.server_close()
 

@@ -23,6 +23,7 @@ class Sending(Notices):
     def add_chat(self, webhook, name="chat", projects=("vision",), **more):
         self.ok("PUT", f"{CHANNELS}/{name}", {"url": webhook.url, "projects": list(projects), **more})
         webhook.messages.clear()
+        webhook.requests.clear()
 
     def channel(self, name="mail"):
         return next(each for each in self.ok("GET", CHANNELS)["channels"] if each["name"] == name)

@@ -175,6 +175,105 @@ def test_a_mail_server_that_hangs_delays_no_operation_and_no_other_channel(site,
     assert len(mail.messages) == 2
 
 
+def test_a_slow_message_delays_no_other_and_arrives_once(site, mail, webhook):
+    site.add_mail(mail, "ana", "ali")
+    site.add_chat(webhook)
+    mail.slow.add(address_of("ana"))
+    webhook.answers.clear()
+    site.warned("slow")
+    mail.wait("slow")
+    site.warned("quick", "ali")
+    mail.wait("quick")
+    webhook.wait("quick")
+    assert (site.channel()["refusal"], site.channel("chat")["refusal"]) == (None, None)
+    mail.slow.clear()
+    webhook.answers.set()
+    site.settle()
+    assert (len(mail.messages), len(webhook.messages)) == (2, 2)
+
+
+def test_a_message_that_may_have_arrived_is_sent_three_times(site, mail, webhook):
+    site.add_mail(mail, "admin")
+    site.add_chat(webhook, for_admins=True)
+    mail.cut_off.add(address_of("admin"))
+    webhook.status = None
+    resolve_faults(site, 1)
+    for attempt in (1, 2, 3):
+        wait_unconfirmed(site, attempt)
+        site.pass_time(seconds=61)
+    site.until_sent(lambda: site.channel()["given_up"] and site.channel("chat")["given_up"], "both have given up")
+    assert len(mail.having("no longer down")) == 3
+    site.check_faults()
+    assert failing_channels(site).keys() == {"mail", "chat"}
+
+
+def wait_unconfirmed(site, count):
+    counted = f"SELECT channel FROM deliveries WHERE unconfirmed = {count}"
+    site.until_sent(lambda: len(site.cloud.sql(counted)) == 2, f"both channels have made {count} attempts")
+
+
+def resolve_faults(site, count):
+    """Add notices for admins that stay true."""
+
+    def write(conn):
+        for name in (f"node{number}" for number in range(count)):
+            notices.add(conn, Notice(name, Kind.RESOLVED, name, name, "resolved.host_down", {"host": name}, utcnow()))
+
+    site.cloud.service.database.write(write)
+
+
+def failing_channels(site):
+    found = [each for each in site.notices("admin") if each["kind"] == "channel_failing"]
+    return {each["name"]: each["sentence"]["text"] for each in found}
+
+
+def test_a_flood_waits_for_retry_after_and_is_one_post(site, mail, webhook):
+    site.add_mail(mail, "admin")
+    site.add_chat(webhook, for_admins=True)
+    webhook.status, webhook.headers = 429, {"Retry-After": "900"}
+    resolve_faults(site, 60)
+    site.wait_failing("chat")
+    webhook.status = 200
+    site.check_faults()
+    site.until_sent(lambda: mail.having("Channel chat cannot send"), "the admin has mail about the chat")
+    assert len(webhook.requests) == 1
+    site.pass_time(minutes=5)
+    site.settle()
+    assert titles(webhook) == ["Resolved: node0, and 59 more"]
+
+
+@pytest.mark.parametrize(
+    "replies",
+    [
+        {"MAIL": "553 Not yours"},
+        {"RCPT": "553 5.7.1 Sender address rejected: not owned by user"},
+        {"DATA": "554 5.2.252 SendAsDenied"},
+    ],
+)
+def test_a_refused_sender_is_a_notice_for_admins_and_costs_no_code(site, mail, replies):
+    site.add_mail(mail)
+    mail.replies = replies
+    for _ in range(6):
+        assert site.send("PUT", EMAIL, {"address": address_of("ana")}, "ana").status_code == 503
+    site.check_faults()
+    assert "refused the sender" in failing_channels(site)["mail"]
+    assert site.notices("ana") == []
+    mail.replies = {}
+    site.ok("PUT", EMAIL, {"address": address_of("ana")}, "ana")
+    site.pass_time(minutes=31)
+    site.wait_for_notice("resolved.channel_failing", "admin")
+
+
+def test_a_refused_code_is_not_counted_and_an_unconfirmed_one_works(site, mail):
+    site.add_mail(mail)
+    mail.unknown.add("typo@example.org")
+    for _ in range(6):
+        assert site.send("PUT", EMAIL, {"address": "typo@example.org"}, "ana").status_code == 400
+    mail.cut_off.add(address_of("ana"))
+    site.ok("PUT", EMAIL, {"address": address_of("ana")}, "ana")
+    assert site.ok("POST", f"{EMAIL}/confirm", {"code": mail.code(address_of("ana"))}, "ana")["email"]["enabled"]
+
+
 def test_a_refused_recipient_delays_no_other_and_is_given_up_after_a_day(site, mail):
     site.add_mail(mail, "ana", "bo")
     mail.unknown.add("ana@example.org")
@@ -371,5 +470,12 @@ def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path,
     arrives("class has begun")
     site.set_device("h1", 1, "disable")
     arrives("class is at risk")
+    with Webhook() as broken:
+        site.add_chat(broken, "broken")
+        broken.status = 404
+        site.send("POST", f"{CHANNELS}/broken/test")
+        site.check_faults()
+        arrives("broken cannot send", "admin")
+        site.ok("DELETE", f"{CHANNELS}/broken")
     assert {kind for (kind,) in site.cloud.sql("SELECT kind FROM notices")} == set(Kind)
     assert not mail.having("h2", to=address_of("ana"))

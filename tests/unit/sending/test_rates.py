@@ -28,8 +28,8 @@ def test_a_recipient_with_a_warning_comes_first():
 
 
 def test_a_flood_becomes_a_digest_that_begins_with_the_warning():
-    digest = chosen([*map(waiting, range(100)), waiting(100, warning=True)], {})
-    assert digest == [100, *range(DIGEST_NOTICES - 1)]
+    digest = chosen([*map(waiting, range(1000)), waiting(1000, warning=True)], {})
+    assert digest == [1000, *range(DIGEST_NOTICES - 1)]
 
 
 def test_over_the_limit_notices_wait_for_a_digest_and_other_recipients_do_not():
