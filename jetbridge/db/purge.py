@@ -42,6 +42,7 @@ _PURGED_TABLES = (
     tables.verdicts,
     tables.console_tickets,
     tables.queue_entries,
+    tables.wanted_servers,
     tables.server_load,
     tables.load_history,
     tables.reservation_servers,

@@ -58,6 +58,7 @@ class Entry(NamedTuple):
     - ``protected_at`` is when a smaller request first overtook this one.
     - ``parked`` says that its operation is in the step ``wait``.
     - ``moving`` says that its operation has begun to move the server. If it is parked, the disks have arrived.
+    - ``user_id`` is the owner of its server.
     """
 
     instance_uuid: str
@@ -72,6 +73,7 @@ class Entry(NamedTuple):
     protected_at: datetime | None = None
     parked: bool = False
     moving: bool = False
+    user_id: str = ""
 
 
 class QueuedRequest(NamedTuple):
@@ -89,9 +91,10 @@ class QueuedRequest(NamedTuple):
 
 
 _t, _b, _c, _i = queue_entries.c, builds.c, claims.c, instances.c
-_STORED_FIELDS = [name for name in Entry._fields if name not in ("parked", "moving")]
+_STORED_FIELDS = [name for name in Entry._fields if name not in ("parked", "moving", "user_id")]
 _IS_MOVING = whose_workflow(lambda each: each.may_wait and each.copies_disks)
-_ENTRIES = sa.select(*(_t[name] for name in _STORED_FIELDS), _b.state == "waiting", _IS_MOVING)
+_OWNER = sa.select(_i.user_id).where(_i.uuid == _t.instance_uuid).scalar_subquery()
+_ENTRIES = sa.select(*(_t[name] for name in _STORED_FIELDS), _b.state == "waiting", _IS_MOVING, _OWNER)
 _CLAIMED = sa.exists().where(
     _c.instance_uuid == _t.instance_uuid,
     one_of(_c.role, LIVE_ROLES),

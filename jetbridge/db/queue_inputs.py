@@ -14,7 +14,15 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.holdings import PORT
-from jetbridge.db.tables import NOT_DELETED, builds, device_holdings, flavor_extra_specs, instances, time_limits
+from jetbridge.db.tables import (
+    NOT_DELETED,
+    builds,
+    device_holdings,
+    flavor_extra_specs,
+    instances,
+    time_limits,
+    unused_reservations,
+)
 from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.model.time_limit import Timer
 from jetbridge.model.waiting import PREEMPTIBLE_KEY
@@ -27,7 +35,17 @@ _TIMERS_CHECKSUM = _TIMERS.with_only_columns(
     sa.func.count(), sa.func.max(_t.started_at), sa.func.sum(_t.extended_seconds), sa.func.sum(_i.time_limit_seconds)
 )
 _PREEMPTIBLE = sa.select(flavor_extra_specs.c.key).where(flavor_extra_specs.c.key == PREEMPTIBLE_KEY).limit(1)
-_USE = sa.select(_h.project_id, _h.started_at, _h.ended_at).where(_h.kind != PORT)
+_u = unused_reservations.c
+_USES = (
+    sa.select(_h.project_id, _h.user_id, sa.literal_column("1", sa.Integer), _h.started_at, _h.ended_at).where(
+        _h.kind != PORT
+    ),
+    sa.select(_u.project_id, _u.user_id, _u.devices, _u.started_at, _u.ended_at),
+)
+_USED_SINCE = sa.union_all(
+    *(use.where(use.selected_columns.ended_at >= sa.bindparam("start")) for use in _USES),
+    *(use.where(use.selected_columns.ended_at.is_(None)) for use in _USES),
+)
 
 
 def timers(conn: Connection) -> dict[str, Timer]:
@@ -57,10 +75,14 @@ def any_preemptible_flavor(conn: Connection) -> bool:
 
 
 def used_between(conn: Connection, start: datetime, end: datetime) -> Sequence[Any]:
-    """Return the project, start and end of the holdings that ended in this period. NICs do not count."""
-    return conn.execute(_USE.where(_h.ended_at >= start, _h.ended_at < end)).all()
+    """Return the project, user, number of devices, start and end of the uses that ended in this period.
+
+    A use is a holding, or an unused period of a reservation. NICs do not count.
+    """
+    ended = (use.where(use.selected_columns.ended_at >= start, use.selected_columns.ended_at < end) for use in _USES)
+    return conn.execute(sa.union_all(*ended)).all()
 
 
 def used_since(conn: Connection, start: datetime) -> Sequence[Any]:
-    """Like ``used_between``, for the holdings that ended at or after ``start``, or have not ended."""
-    return conn.execute(sa.union_all(_USE.where(_h.ended_at >= start), _USE.where(_h.ended_at.is_(None)))).all()
+    """Like ``used_between``, for the uses that ended at or after ``start``, or have not ended."""
+    return conn.execute(_USED_SINCE, {"start": start}).all()

@@ -10,7 +10,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db import request_specs, reservation_members
+from jetbridge.db import request_specs, reservation_members, unused_reservations
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import compute_nodes, reservation_servers, reservations
@@ -87,7 +87,10 @@ def has_unclosed(conn: Connection, now: datetime) -> bool:
 
 def close(conn: Connection, now: datetime) -> None:
     """Record which reservations have ended."""
-    conn.execute(reservations.update().where(_t.end_at <= now, _t.closed_at.is_(None)).values(closed_at=now))
+    has_ended = _t.end_at <= now, _t.closed_at.is_(None)
+    for uuid, end in conn.execute(sa.select(_t.uuid, _t.end_at).where(*has_ended)).all():
+        unused_reservations.end(conn, uuid, end)
+    conn.execute(reservations.update().where(*has_ended).values(closed_at=now))
 
 
 def cancel(conn: Connection, reservation: Reservation, now: datetime) -> None:
@@ -95,6 +98,7 @@ def cancel(conn: Connection, reservation: Reservation, now: datetime) -> None:
     if reservation.has_ended(now):
         return
     reservation_members.stop_before(conn, reservation.id, now, cancelled=True)
+    unused_reservations.end(conn, reservation.id, now)
     if reservation.start > now and reservation.id not in reservation_members.current(conn, now).values():
         conn.execute(reservations.delete().where(_t.uuid == reservation.id))
     else:

@@ -38,6 +38,7 @@ class Wait(NamedTuple):
 
     ``host`` is the promised one, and ``reason`` the scheduler's text for ``Cause.UNFIT``. If free devices stay idle for
     this request and no end is known, ``in_the_way`` has the servers without a time limit that it waits for, largest first.
+    ``unused`` has the reservations whose unused devices it waits for.
     """
 
     position: int
@@ -46,6 +47,7 @@ class Wait(NamedTuple):
     host: str | None = None
     reason: str | None = None
     in_the_way: tuple[str, ...] = ()
+    unused: tuple[str, ...] = ()
 
 
 class Preemption(NamedTuple):
@@ -59,13 +61,15 @@ class Plan(NamedTuple):
     """What to do now.
 
     ``protect`` are requests that a smaller one has overtaken. The caller stores the time as ``Request.protected``.
-    ``review_at`` is when time alone can next change the plan.
+    ``review_at`` is when time alone can next change the plan. ``wanted`` has the servers without a time limit whose
+    devices another person waits for, each with one such request.
     """
 
     starts: tuple[Start, ...] = ()
     preemptions: tuple[Preemption, ...] = ()
     protect: tuple[str, ...] = ()
     review_at: datetime | None = None
+    wanted: Mapping[str, str] = {}
 
 
 class Admission(NamedTuple):

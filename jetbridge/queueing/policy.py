@@ -13,6 +13,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from math import inf
 
+from jetbridge.queueing.blockers import wanted_holders
 from jetbridge.queueing.decisions import Admission, Cause, Plan, Wait
 from jetbridge.queueing.entries import UNDATED
 from jetbridge.queueing.idle import after_warnings
@@ -36,6 +37,7 @@ def plan(state: State) -> Plan:
         preemptions=tuple(planner.preemptions),
         protect=overtaken_requests(planner, ordered) if planner.starts else (),
         review_at=_next_review(planner) if ordered else None,
+        wanted=wanted_holders(planner, ordered),
     )
 
 
@@ -225,6 +227,7 @@ def with_started(state: State, request: Request, host: str, reservation: str | N
         started=state.now,
         reservation=reservation,
         arrival=request.arrival(reserved=reservation is not None),
+        owner=request.owner,
     )
     waiting = [each for each in state.waiting if each.server != request.server]
     earlier = [each._replace(spare=True) if each.server == request.server else each for each in state.holders]

@@ -28,7 +28,10 @@ def overtaken_requests(planner: Planner, ordered: Sequence[Request]) -> tuple[st
 
 
 def _overtaken_by(planner: Planner, started: Request, waiting: Sequence[Request]) -> list[Request]:
-    """Of a project's older requests that compete with the start, only the oldest counts."""
+    """Of a project's older and larger requests, the oldest counts, and the one that is first in the queue.
+
+    Without the second, one person's large requests would be protected one after another, all before a colleague's.
+    """
     host = planner.starts[started.server].host
     calendar = planner.table.actual(host) if started.preemptible else planner.table.firm(host)
     before, taken = calendar.with_leaving(planner.starts, 0), started.shape.demands[host]
@@ -45,12 +48,13 @@ def _overtaken_by(planner: Planner, started: Request, waiting: Sequence[Request]
             crowded.add(each.shape)
     larger = crowded | {shape for shape in rivals if demands[shape].devices > taken.devices}
 
-    oldest: dict[str, Request] = {}  # by project
+    by_project: dict[str, list[Request]] = {}
     for each in older:
-        competes = each.shape in rivals or each.shape in crowded
-        if competes and each.submitted < oldest.get(each.project, started).submitted:
-            oldest[each.project] = each
-    return [each for each in oldest.values() if each.shape in larger]
+        if each.shape in larger:
+            by_project.setdefault(each.project, []).append(each)
+    first = [requests[0] for requests in by_project.values()]
+    oldest = [min(requests, key=lambda each: each.submitted) for requests in by_project.values()]
+    return first + oldest
 
 
 def _is_crowded_out(calendar: Calendar, waiting: Demand, started: Demand) -> bool:

@@ -8,6 +8,9 @@ from datetime import datetime
 from math import inf
 from typing import NamedTuple, Protocol
 
+Person = tuple[str, str]
+"""A project and a user in it. Someone who works in two projects has a share in each."""
+
 
 class Pool(NamedTuple):
     """Equal devices of one card: a whole GPU, the VFs of one PF, the vGPUs of one type, or an accelerator's handles.
@@ -132,6 +135,7 @@ class Holder(NamedTuple):
     arrival: Arrival | None = None
     spare: bool = False
     copying: bool = False
+    owner: Person | None = None
 
     @property
     def name(self) -> str:
@@ -176,6 +180,12 @@ class Request(NamedTuple):
     affinity: str | None = None  # the server group whose members must share a host
     unplaced_members: frozenset[str] = frozenset()  # the group's new servers that have no host yet
     members: tuple[Request, ...] = ()  # the requests that it stands for, if ``groups.joined`` has made it
+
+    user: str = ""  # who owns the server, whoever made the request
+
+    @property
+    def owner(self) -> Person:
+        return self.project, self.user
 
     @property
     def servers(self) -> int:
@@ -235,8 +245,9 @@ class Rules(NamedTuple):
 
 @dataclass(frozen=True)
 class State:
-    """``usage`` is each project's decayed device-hours. ``reservations`` are in the order in which they were granted.
+    """``usage`` is each project's decayed device-hours, and ``personal_usage`` each person's part of them.
 
+    ``reservations`` are in the order in which they were granted.
     ``idle`` has the servers that were warned for being idle, with the time from which each may be released.
     """
 
@@ -248,3 +259,4 @@ class State:
     usage: Mapping[str, float] = field(default_factory=dict)
     rules: Rules = field(default_factory=Rules)
     idle: Mapping[str, datetime] = field(default_factory=dict)
+    personal_usage: Mapping[Person, float] = field(default_factory=dict)

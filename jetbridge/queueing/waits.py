@@ -11,6 +11,7 @@ from dataclasses import replace
 from datetime import datetime
 from math import inf
 
+from jetbridge.queueing.blockers import reservations_in_the_way, unused_places
 from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Cause, Wait
 from jetbridge.queueing.entries import UNDATED
@@ -27,6 +28,7 @@ _Finding = tuple[Cause, str | None]
 def list_waits(state: State) -> dict[str, Wait]:
     """Run the plan, and continue it with a promise for each further request."""
     planner = Planner(state)
+    unused = list(unused_places(planner.table))
     ordered = planner.run(state.waiting)
     in_the_way = _servers_in_the_way(planner, ordered)
     known: dict[Hashable, _Finding] = {}  # equal requests share the work
@@ -57,7 +59,8 @@ def list_waits(state: State) -> dict[str, Wait]:
         cause, reason = finding
         if cause is Cause.KEPT and expected is not None:  # it has a turn elsewhere, so the kept host does not matter
             cause = Cause.QUEUED
-        waits[server] = Wait(position, cause, expected, promise and promise.host, reason, in_the_way.get(server, ()))
+        blockers = in_the_way.get(server, ()), reservations_in_the_way(planner, request, unused)
+        waits[server] = Wait(position, cause, expected, promise and promise.host, reason, *blockers)
     return waits
 
 

@@ -76,6 +76,7 @@ class QueuePlace(TypedDict):
     moves: NotRequired[bool]  # its disks would be copied to another host first
     shortage: NotRequired[Shortage | None]
     kept: NotRequired[KeptDevices]  # only for admins
+    unused_reservations: NotRequired[list[str]]  # whose devices it waits for; only for admins
 
 
 class QueueForecast(TypedDict):

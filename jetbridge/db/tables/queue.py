@@ -1,4 +1,4 @@
-"""The table of requests that wait for devices, or were promised some."""
+"""The tables of requests that wait for devices or were promised some, and of the servers that they wait for."""
 
 from sqlalchemy import Column, Integer, Table
 
@@ -19,4 +19,12 @@ queue_entries = Table(
     Column("granted_at", moment()),
     Column("claim_uuid", short_text(36)),  # the claim that a move or start will create there
     Column("protected_at", moment()),  # when a smaller request first overtook it
+)
+
+wanted_servers = Table(
+    "wanted_servers",
+    metadata,
+    Column("instance_uuid", short_text(36), primary_key=True),
+    Column("event", short_text(64), nullable=False),  # of the notice for its latest turn, which may have been purged
+    Column("operation_id", Integer),  # one request of another person that waits for its GPUs
 )

@@ -36,3 +36,17 @@ reservation_servers = Table(
     Column("successors", long_text()),  # JSON: the reservations that it carries on into, in order
     Column("since", moment()),  # the start of the first reservation of this run
 )
+
+unused_reservations = Table(
+    "unused_reservations",
+    metadata,
+    Column("id", Integer, primary_key=True),
+    Column("reservation_uuid", short_text(36), nullable=False),
+    Column("name", short_text(255), nullable=False),
+    Column("project_id", short_text(255), nullable=False),
+    Column("user_id", short_text(255), nullable=False),
+    Column("devices", Integer, nullable=False),
+    Column("started_at", moment(), nullable=False),
+    Column("ended_at", moment(), index=True),  # None: still unused
+)
+"""The periods in which reserved devices were not used. Rows outlive their reservation."""

@@ -30,7 +30,7 @@ from jetbridge.scheduler.coordinator import with_constraints
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.queue.hosts import HostModel, read_host
 from jetbridge.scheduler.queue.shapes import ShapeBuilder, shape_key
-from jetbridge.scheduler.queue.usage import RecentUsage
+from jetbridge.scheduler.queue.usage import RecentUsage, by_project
 from jetbridge.scheduler.queue.view import QueueView, RequestKind, Servers
 from jetbridge.scheduler.snapshot import SnapshotCache
 from jetbridge.steps import idle_servers
@@ -111,6 +111,12 @@ class StateReader:
 
         return self._database.write(write)
 
+    def owners(self, specs: Sequence[RequestSpec]) -> dict[str, str]:
+        """Return the user of each of these servers that exists."""
+        with self._database.read() as conn:
+            found = get_many(conn, [spec.instance_uuid for spec in specs])
+        return {uuid: server.user_id for uuid, server in found.items()}
+
     def note_refusal(self, view: QueueView, key: str, host: str) -> None:
         """Record that a host has refused a kind of request for a reason that only Placement or the claim knows."""
         with self._lock:
@@ -159,7 +165,7 @@ class StateReader:
             if holder := servers.promised_holder(kinds[entry.shape], entry, host):
                 holders.append(holder)
         hosts = [model.host for model in models.values()]
-        state = State(now, hosts, holders, waiting, reserved, usage, self._rules, idle)
+        state = State(now, hosts, holders, waiting, reserved, by_project(usage), self._rules, idle, usage)
         return QueueView(state, tuple(kinds[key] for key in asked), fleet, models, entries, kinds, servers, booked)
 
     def _granted_hosts(self, entries: Mapping[str, Entry]) -> dict[str, str]:

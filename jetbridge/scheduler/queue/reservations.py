@@ -38,6 +38,7 @@ from jetbridge.quota import demand
 from jetbridge.quota.reserved import require_within
 from jetbridge.quota.resources import Allowance
 from jetbridge.rpc import payloads, replies
+from jetbridge.scheduler.queue import reserved_hours
 from jetbridge.scheduler.queue.reader import RELEASING_OPERATIONS, StateReader, to_policy
 from jetbridge.scheduler.queue.view import QueueView
 from jetbridge.steps import notice_events, reservation_notices
@@ -113,10 +114,10 @@ class Reservations:
             self.review(view)
 
     def review(self, view: QueueView) -> None:
-        """Store what has changed: which reservations have ended, their requests, hosts and risks, and the servers that carry on."""
+        """Store what has changed: which reservations have ended, their requests, hosts, risks and use, and the servers that carry on."""
         with self.database.read() as conn:
             changed = reservations.has_unclosed(conn, view.state.now) or any(_changes(conn, view.state))
-            changed = changed or bool(_with_new_requests(conn, view))
+            changed = changed or bool(_with_new_requests(conn, view) or reserved_hours.changes(conn, view.state))
         if changed:
             self.reader.locked(_review)
 
@@ -227,6 +228,7 @@ def _store_review(conn: Connection, state: State) -> None:
             logger.info("Reservation %s is on %s", uuid, ", ".join(dict.fromkeys(found.hosts)))
     for server, chain in chains.items():
         reservation_members.set_chain(conn, server, chain)
+    reserved_hours.record(conn, state)
     reservations.close(conn, state.now)
 
 

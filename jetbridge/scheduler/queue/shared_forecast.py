@@ -18,7 +18,7 @@ from jetbridge.scheduler.queue.forecast import queue_positions
 from jetbridge.scheduler.queue.reader import StateReader
 
 MAX_AGE = timedelta(minutes=1)
-"""Some inputs drift without a stored change: the projects' recent usage, an overdue shutdown, and Placement's traits."""
+"""Some inputs drift without a stored change: recent usage, an overdue shutdown, and Placement's traits."""
 
 LONG_QUEUE = 20
 MIN_AGE = timedelta(seconds=5)

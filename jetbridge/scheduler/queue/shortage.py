@@ -67,8 +67,10 @@ def find_shortages(reader: StateReader, context: RequestContext, payload: payloa
     specs = [small_size.choices(request_specs.from_json(each))[-1] for each in payload["specs"]]
     view = reader.read(specs, payload["exclude_hosts"])
     shortages, found = Shortages(view), []
+    owners = reader.owners(specs) if view.state.waiting else {}
     for spec, kind in zip(specs, view.asked, strict=True):
         request = view.servers.request(kind, spec.instance_uuid)
+        request = request._replace(user=owners.get(request.server, context.user))
         others = [each for each in view.state.waiting if each.server != request.server]
         wait = policy.forecast(replace(view.state, waiting=[*others, request]))[request.server]
         shortage = shortages.of(kind, request, wait._replace(in_the_way=()))  # nothing is kept for it yet

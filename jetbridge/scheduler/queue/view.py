@@ -83,7 +83,10 @@ class Servers:
 
     def request(self, kind: RequestKind, server: str, entry: Entry | None = None) -> Request:
         """Return a server's request. Without an entry, it does not wait."""
-        request = kind.template._replace(server=server, submitted=entry.since or self.now if entry else self.now)
+        if entry is None:
+            request = kind.template._replace(server=server, submitted=self.now)
+        else:
+            request = kind.template._replace(server=server, submitted=entry.since or self.now, user=entry.user_id)
         if entry is not None and (entry.protected_at or entry.expires_at):
             patience = (entry.expires_at - self.now).total_seconds() if entry.expires_at else inf
             request = request._replace(protected=entry.protected_at, patience=patience)
@@ -135,6 +138,7 @@ class Servers:
             flavor.flavorid,
             keeps_disk,
             spare=claim.role is not Role.CURRENT,
+            owner=(claim.server.project_id, claim.server.user_id),
         )
 
     def promised_holder(self, kind: RequestKind, entry: Entry, host: str) -> Holder | None:
@@ -157,6 +161,7 @@ class Servers:
             arrival=request.arrival(reserved=member is not None),
             spare=server in self.running,
             copying=request.moves_to(host),
+            owner=(entry.project_id, entry.user_id),
         )
 
 
