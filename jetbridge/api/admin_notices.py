@@ -16,10 +16,20 @@ from functools import partial
 from typing import NamedTuple
 
 from jetbridge.api.jetbridge import backups, space
-from jetbridge.api.middleware.auth import Principal
 from jetbridge.api.services import ApiServices
 from jetbridge.api.shortages import TIMEOUT_SECONDS
-from jetbridge.db import channels, deliveries, device_health, fleet_health, locks, notices, queue, servers
+from jetbridge.db import (
+    channels,
+    deliveries,
+    device_health,
+    fleet_health,
+    locks,
+    notices,
+    queue,
+    reservations,
+    servers,
+    unused_reservations,
+)
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
@@ -28,7 +38,8 @@ from jetbridge.model.notice import FAULT_CHECK_SECONDS, FAULT_ENDS_AFTER, NEVER_
 from jetbridge.model.sending import FAULT_AFTER
 from jetbridge.model.server import Server
 from jetbridge.pci.device import Condition
-from jetbridge.rpc.replies import KeptDevices
+from jetbridge.quota.demand import devices_without_ports
+from jetbridge.rpc.replies import KeptDevices, QueuePlace
 from jetbridge.sentences import Sentence
 from jetbridge.steps import outage_notices
 from jetbridge.steps.notice_events import LOCK
@@ -40,6 +51,9 @@ MAX_OPEN_PER_KIND = 100
 
 MAX_NAMED = 3
 """The number of servers that one notice names."""
+
+UNUSED_AFTER = timedelta(minutes=15)
+"""The time that a reservation's owner has to start a server, or to replace one."""
 
 
 class Fault(NamedTuple):
@@ -59,11 +73,11 @@ class Fault(NamedTuple):
 
 @dataclass
 class FaultWatch:
-    """``machine`` is the name of the one on which this API runs. ``principals`` returns the users with known names."""
+    """``machine`` is the name of the one on which this API runs. ``user_name`` may ask Keystone."""
 
     services: ApiServices
     machine: str
-    principals: Callable[[], Collection[Principal]]
+    user_name: Callable[[str], str | None]
     _down_before: set[str] = field(default_factory=set)
 
     def tasks(self) -> Iterator[tuple[str, float, Callable[[], None]]]:
@@ -83,8 +97,11 @@ class FaultWatch:
             Kind.BACKUP_FAILED: self._failed_backup,
         }
         now = utcnow()
-        kept = self._ask_for_kept_devices() if Kind.DEVICES_KEPT in kinds else {}  # outside any transaction
-        user_names = {each.user_id: each.user_name for each in self.principals()} if kept else {}
+        places = self._ask_for_forecast() if Kind.DEVICES_KEPT in kinds or Kind.RESERVATION_UNUSED in kinds else []
+        kept = {place["server"]: place["kept"] for place in places if "kept" in place}
+        unused = list(self._unused_reservations(places, now))
+        finders[Kind.RESERVATION_UNUSED] = lambda conn: iter(unused)
+        user_names = self._owner_names([uuid for each in kept.values() for uuid in each["in_the_way"]]) if kept else {}
         finders[Kind.DEVICES_KEPT] = partial(_kept_devices, kept, user_names)
         with self.services.database.read() as conn:
             found = {kind: list(finders[kind](conn)) for kind in kinds}
@@ -128,12 +145,41 @@ class FaultWatch:
             at = expiry.time.astimezone(UTC).replace(tzinfo=None)
             yield Fault(self.machine, Sentence("fault.certificate_expiring", fields).with_fields(at=at))
 
-    def _ask_for_kept_devices(self) -> dict[str, KeptDevices]:
-        """Return the waiting servers for which free devices stay idle without a known end."""
+    def _owner_names(self, server_uuids: Collection[str]) -> dict[str, str]:
+        with self.services.database.read() as conn:
+            owners = {each.user_id for each in servers.get_many(conn, server_uuids).values()}
+        return {user: self.user_name(user) or user for user in owners}
+
+    def _unused_reservations(self, places: Collection[QueuePlace], now: datetime) -> Iterator[Fault]:
+        """Yield the reservations for whose unused devices someone other than their owner waits."""
+        wanted = {place["server"]: place["unused_reservations"] for place in places if "unused_reservations" in place}
+        if not wanted:
+            return
+        with self.services.database.read() as conn:
+            waiting = [each for each in queue.entries(conn) if each.instance_uuid in wanted]
+            periods, current = unused_reservations.current(conn), reservations.current(conn, now)
+        for each in current:
+            period = periods.get(each.id)
+            if period is None or now - period.started_at < UNUSED_AFTER:
+                continue
+            if any(entry.user_id != each.user and each.id in wanted[entry.instance_uuid] for entry in waiting):
+                sentence = Sentence.of(
+                    "fault.reservation_unused",
+                    reservation=each.name or None,
+                    reservation_id=each.id,
+                    user=self.user_name(each.user) or each.user,
+                    end=each.end,
+                    in_use=period.devices < each.count * devices_without_ports(each.spec),
+                )
+                name = f"{each.name[:200]} ({each.id[:8]})" if each.name else each.id
+                yield Fault(name, sentence, ("reservation_id",))
+
+    def _ask_for_forecast(self) -> list[QueuePlace]:
+        """Return the places of the waiting requests. Call it outside any transaction."""
         with self.services.database.read() as conn:
             waiting = [each.instance_uuid for each in queue.entries(conn) if each.parked]
         if not waiting:
-            return {}
+            return []
         context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "")  # without an ID, no span is stored
         try:
             reply = self.services.bus.call(
@@ -141,8 +187,9 @@ class FaultWatch:
             )
         except JetbridgeError as error:  # the other faults must still be found
             logger.warning("Could not forecast the queue: %s", error)
-            return {}
-        return {place["server"]: place["kept"] for place in reply["waiting"] if "kept" in place}
+            return []
+        places: list[QueuePlace] = reply["waiting"]
+        return places
 
     def _failed_backup(self, conn: Connection) -> Iterator[Fault]:
         summary = backups.summary(conn, self.services.backup_notes)

@@ -208,7 +208,8 @@ def _present_shortages(services: ApiServices, context: RequestContext, servers: 
     """Return what the refused creates lack now, and so what a new request would meet."""
     with services.database.read() as conn:
         specs = request_specs.get_many(conn, [each.uuid for each in servers])
-        kinds = dict(list({_kind(spec): spec for spec in specs.values()}.items())[:MAX_KINDS])
+        kind_of = {each.uuid: (each.user_id, _kind(specs[each.uuid])) for each in servers if each.uuid in specs}
+        kinds = dict(list({kind: specs[uuid] for uuid, kind in kind_of.items()}.items())[:MAX_KINDS])
         present = [waiting.with_present_key(conn, spec.flavor) for spec in kinds.values()]
     by_kind, lacking = {}, shortages.find(services, context, list(kinds.values()), shared=True)
     for kind, flavor, found in zip(kinds, present, lacking, strict=True):
@@ -216,7 +217,7 @@ def _present_shortages(services: ApiServices, context: RequestContext, servers: 
             longest = longest_wait(flavor, services.settings.queue_max_wait_hours) if found.family == "busy" else 0
             wait = format_duration(longest) if longest else None
             by_kind[kind] = found.with_fields(wait=wait, never_fits=found.family == "never")
-    return {uuid: by_kind[_kind(spec)] for uuid, spec in specs.items() if _kind(spec) in by_kind}
+    return {uuid: by_kind[kind] for uuid, kind in kind_of.items() if kind in by_kind}
 
 
 def _kind(spec: RequestSpec) -> Hashable:

@@ -43,6 +43,7 @@ PANELS = (
     Panel(
         "Do more with your servers",
         common={
+            "who": "member.who:who",
             "queue": "member.queue:queue",
             "reservation": "member.reservations:reservation",
             "explain": "member.servers:explain",

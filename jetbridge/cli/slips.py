@@ -27,7 +27,7 @@ _ADVICE = {
     "extend renew": "`jetbridge deadline NAME --extend 2h` asks for more time",
     "wait watch": "`jetbridge queue` shows the requests that wait",
     "cancel": "`jetbridge queue --cancel NAME` leaves the queue",
-    "me who id account": "`jetbridge whoami` shows your user and project",
+    "me id account": "`jetbridge whoami` shows your user and project",
     "signin sign-in log-in": "`jetbridge login` accepts your invitation",
     "signout sign-out log-out logoff": "`jetbridge logout` removes your login from this computer",
     "passwd password": "`jetbridge user passwd` changes your password",

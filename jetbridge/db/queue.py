@@ -231,6 +231,12 @@ def _listed(rows: Iterable[Row[Any]]) -> list[QueuedRequest]:
     return found
 
 
+def count_of_others(conn: Connection, project_id: str) -> int:
+    """Return the number of requests in the queue that are not the project's."""
+    query = sa.select(sa.func.count()).where(_IS_ACTIVE, _t.since.is_not(None), _t.project_id != project_id)
+    return conn.execute(query).scalar_one()
+
+
 def length(conn: Connection) -> tuple[int, datetime | None]:
     """Return the number of requests that wait for a host, and when the oldest was made."""
     query = sa.select(sa.func.count(), sa.func.min(_t.since)).where(_IS_ACTIVE, _t.compute_node_id.is_(None))

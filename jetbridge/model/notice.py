@@ -30,6 +30,7 @@ class Kind(enum.StrEnum):
     QUOTA_CHANGED = "quota_changed"
     RESERVATION_CHANGED = "reservation_changed"
     RESERVATION_CANCELLED = "reservation_cancelled"
+    GPU_WANTED = "gpu_wanted"
     RESERVATION_BEGUN = "reservation_begun"
     RESERVATION_AT_RISK = "reservation_at_risk"
     HOST_DOWN = "host_down"
@@ -38,6 +39,7 @@ class Kind(enum.StrEnum):
     CHANNEL_FAILING = "channel_failing"
     DISK_LOW = "disk_low"
     CERTIFICATE_EXPIRING = "certificate_expiring"
+    RESERVATION_UNUSED = "reservation_unused"
     DEVICES_KEPT = "devices_kept"
     RESOLVED = "resolved"
 
@@ -48,6 +50,7 @@ OF_SERVERS = (
     Kind.STOP_WARNING,
     Kind.STOPPED,
     Kind.JOB_ENDED,
+    Kind.GPU_WANTED,
     Kind.RESTARTED,
     Kind.CHANGED,
     Kind.DELETED,
@@ -61,7 +64,7 @@ OF_RESERVATIONS = (
     Kind.RESERVATION_CANCELLED,
 )
 OF_VOLUMES = (Kind.VOLUME_CHANGED, Kind.VOLUME_DELETED)
-LASTING = (Kind.UNREACHABLE, Kind.STOP_WARNING, Kind.RESERVATION_AT_RISK)
+LASTING = (Kind.GPU_WANTED, Kind.UNREACHABLE, Kind.STOP_WARNING, Kind.RESERVATION_AT_RISK)
 """The owners' notices that describe a state. The others report an event."""
 
 KEPT_FOR = timedelta(days=30)
@@ -79,6 +82,7 @@ FAULT_CHECK_SECONDS = {
     Kind.CHANNEL_FAILING: 60,
     Kind.DISK_LOW: 60,
     Kind.CERTIFICATE_EXPIRING: 60,
+    Kind.RESERVATION_UNUSED: 60,
     Kind.DEVICES_KEPT: 60,
     Kind.BACKUP_FAILED: 300,  # this check reads all servers
 }
@@ -90,6 +94,7 @@ NEVER_SEEN = datetime(1970, 1, 1)
 _TITLES = {
     Kind.STARTED: "Server {} has started",
     Kind.WAIT_FAILED: "Server {} did not start",
+    Kind.GPU_WANTED: "Someone waits for a GPU of server {}",
     Kind.STOP_WARNING: "Server {} will be stopped soon",
     Kind.STOPPED: "Server {} was stopped",
     Kind.JOB_ENDED: "The job of server {} has ended",
@@ -111,6 +116,7 @@ _TITLES = {
     Kind.CHANNEL_FAILING: "Channel {} cannot send notices",
     Kind.DISK_LOW: "A disk of {} is nearly full",
     Kind.CERTIFICATE_EXPIRING: "The certificate of {} must be renewed",
+    Kind.RESERVATION_UNUSED: "Reservation {} is unused while others wait",
     Kind.DEVICES_KEPT: "Host {} keeps free devices idle for the queue",
     Kind.RESOLVED: "Resolved: {}",
 }
@@ -178,6 +184,8 @@ class Notice:
         if self.kind in OF_SERVERS:
             return f"/ui/#/servers/{self.subject}"
         if self.kind in OF_RESERVATIONS:
+            return "/ui/#/queue"
+        if self.kind is Kind.RESERVATION_UNUSED:
             return "/ui/#/queue"
         if host := self.fields.get("host"):
             return f"/ui/#/hosts/{quote(host, safe='')}"

@@ -43,6 +43,10 @@ def of_groups(spec: RequestSpec) -> Counter[str]:
     )
 
 
+def devices_without_ports(spec: RequestSpec) -> int:
+    return sum(each.count for each in spec.pci_requests if not each.from_port) + of_groups(spec).total()
+
+
 def of_pci(request: PciRequest, kinds: Kinds, groups: Iterable[RequestGroup] = ()) -> Counter[str]:
     groups = tuple(groups)
     classes = _placement_classes(request, groups) | _named_classes(request)

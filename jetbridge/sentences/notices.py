@@ -74,6 +74,9 @@ _FOR_OWNERS = {
         "[. {by} had asked for it|. An administrator had asked for it{by_admin:if}]"
     ),
     "failed.requeue": Words("The server could not return to the queue, so it will not start by itself", "start"),
+    "wanted.no_time_limit": Words(
+        "Someone else waits for a GPU that the server holds without a time limit", "give_way"
+    ),
     "soon.time_limit": Words("The server will be stopped at {at:time}, when its time limit is reached"),
     "soon.idle": Words("The server is idle, and may be stopped from {at:time}", "keep"),
     "soon.reservation_end": Words("The server will be stopped at {at:time}, when its reservation ends"),
@@ -101,6 +104,14 @@ _FOR_ADMINS = {
     "fault.devices_kept": Words(
         "Host {host} keeps free devices idle for {waiting}, which waits for [servers{several:if}|a server] without a time"
         " limit: {holders}. Ask the owner to stop, or end the wait with `jetbridge queue --cancel {waiting_id}`"
+    ),
+    "fault.reservation_unused": Words(
+        "The reservation[ {reservation}] of user {user} keeps unused devices until {end:time}, and others wait for them."
+        " Ask its owner to use or shorten it[. Deleting it would stop its servers{in_use:if}"
+        "|, or end it with `jetbridge reservation delete {reservation_id}`]"
+    ),
+    "resolved.reservation_unused": Words(
+        f"Nobody waits for unused devices of the reservation[ {{reservation}}] of user {{user}} any more{_PERIOD}"
     ),
     "resolved.devices_kept": Words(f"Host {{host}} no longer keeps free devices idle{_PERIOD}"),
     "resolved.host_down": Words(f"Host {{host}} is no longer down{_PERIOD}"),

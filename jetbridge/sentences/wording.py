@@ -251,6 +251,7 @@ REMEDIES = {
     "unlock": Remedy("You can unlock it.", "openstack server unlock {server:argument}"),
     "reboot": Remedy("You can try to start it again, with a hard reboot.", "jetbridge start {server:argument}"),
     "stop": Remedy("Stop it first.", "jetbridge stop {server:argument}"),
+    "give_way": Remedy("Stop it when your work is done.", "jetbridge stop {server:argument}"),
     "release": Remedy("You can release it.", "jetbridge release {server:argument}"),
     "delete": Remedy("You can delete it.", "jetbridge delete {server:argument}"),
     "recreate": Remedy(

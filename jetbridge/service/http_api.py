@@ -72,7 +72,7 @@ def start_http_api(
     on_stop(server.stop)
     server.start(app, settings)
     process.app = app
-    for name, seconds, check in FaultWatch(app.state.services, process.host_name, authenticator.principals).tasks():
+    for name, seconds, check in FaultWatch(app.state.services, process.host_name, authenticator.user_name).tasks():
         process.ticker.add(name, seconds, check)
     process.on_hangup += [authenticator.principals, authenticator.policy, server.reload_certificate]
     if authenticator.password_file:

@@ -5,7 +5,19 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from jetbridge.db import actions, load, notices, reservation_members, reservations, servers, services, volumes
+from jetbridge.db import (
+    actions,
+    load,
+    notices,
+    queue,
+    reservation_members,
+    reservations,
+    servers,
+    services,
+    unused_reservations,
+    volumes,
+    wanted_servers,
+)
 from jetbridge.db.connection import Connection
 from jetbridge.db.services import Service
 from jetbridge.model import causes
@@ -25,10 +37,10 @@ def still_true(conn: Connection, found: Sequence[Notice], now: datetime) -> list
     """Return the notices that hold now. A past event holds for as long as what it says of the present does."""
     holding = _of_servers(conn, [each for each in found if each.kind in OF_SERVERS], now)
     holding += _of_reservations(conn, [each for each in found if each.kind in OF_RESERVATIONS], now)
-    holding += [each for each in found if each.project_id is None and each.ended_at is None]
     holding += [
         each for each in found if each.kind in _FINAL or (each.kind is Kind.VOLUME_CHANGED and _has_size(conn, each))
     ]
+    holding += [each for each in found if each.project_id is None and _fault_lasts(conn, each)]
     ids = {each.id for each in holding}
     return [each for each in found if each.id in ids]
 
@@ -83,6 +95,9 @@ def _of_servers(conn: Connection, found: Sequence[Notice], now: datetime) -> lis
             return False
         if not _describes(conn, notice, server, now):
             return False
+        if notice.kind is Kind.GPU_WANTED:
+            is_theirs = stop_warnings.holds_gpus(server) and server.user_id == notice.user_id
+            return is_theirs and wanted_servers.is_current(conn, server.uuid, notice.event)
         if notice.code == stop_warnings.IDLE:
             return idle.get(server.uuid) == notice.due_at
         return not notice.is_warning or stop_warnings.stands(conn, notice, server, now)
@@ -120,6 +135,12 @@ def _is_still_down(notice: Notice, agent: Service | None) -> bool:
 def _has_size(conn: Connection, notice: Notice) -> bool:
     volume = volumes.find(conn, notice.subject)
     return volume is not None and volume.size_gb + volume.growth_gb == notice.fields["size_gb"]
+
+
+def _fault_lasts(conn: Connection, notice: Notice) -> bool:
+    if notice.ended_at is None and notice.kind is Kind.RESERVATION_UNUSED:
+        return queue.is_in_use(conn) and notice.fields["reservation_id"] in unused_reservations.current(conn)
+    return notice.ended_at is None
 
 
 def _idle_warnings(conn: Connection, server_uuids: Sequence[str], now: datetime) -> dict[str, datetime | None]:

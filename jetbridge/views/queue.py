@@ -11,6 +11,8 @@ class QueueEntryView(TypedDict):
     project_id: str
     project_name: str
     user_id: str
+    user: str
+    """The name of the server's owner."""
     flavor: str
     action: str
     devices: int
@@ -33,3 +35,5 @@ class QueueView(TypedDict):
     queue: list[QueueEntryView]
     project_id: str | None
     """The listed project, or null for all projects."""
+    others_waiting: int
+    """The number of requests of the projects that are not listed."""

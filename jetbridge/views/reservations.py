@@ -41,6 +41,8 @@ class ReservationView(TypedDict):
 
 class ListedReservation(ReservationView):
     project_name: str
+    user: str
+    """The name of the person who made it."""
 
 
 class ReservationList(TypedDict):

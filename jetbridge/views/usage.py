@@ -33,9 +33,21 @@ class UsageRow(UsageGroup):
     """The hours for which the GPU load is known."""
 
 
+class UnusedReservation(TypedDict):
+    id: str
+    name: str
+    project: str
+    project_id: str
+    user: str
+    user_id: str
+    device_hours: float
+
+
 class UsageReport(TypedDict):
     start: str
     end: str
     by: list[Grouping]
     total_hours: float
     rows: list[UsageRow]
+    unused_reservations: list[UnusedReservation]
+    """The hours that were reserved and not used. They count in the queue, but not in ``rows`` or ``total_hours``."""

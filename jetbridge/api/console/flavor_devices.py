@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from jetbridge.accelerator.profile import PROFILE, request_groups
-from jetbridge.api.jetbridge.built_in_aliases import gpu_models, with_built_in
+from jetbridge.api.jetbridge.built_in_aliases import with_built_in
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.services import ApiServices
+from jetbridge.db.gpus import gpu_models
 from jetbridge.db.holdings import VGPU
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.pci.request import PciRequest

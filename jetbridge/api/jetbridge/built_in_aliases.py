@@ -6,24 +6,12 @@ import re
 from collections.abc import Iterable, Sequence
 
 from jetbridge.api.services import ApiServices
-from jetbridge.db import pci_devices
-from jetbridge.db.connection import Connection
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.pci.alias import SUFFIXES, built_in_alias
-from jetbridge.pci.assessment import is_for_compute
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import Alias, AliasTable, PciRequest
 from jetbridge.placement.groups import pci_groups
 from jetbridge.quota import demand
-
-
-def gpu_models(conn: Connection) -> set[tuple[str, str]]:
-    """Return the vendor and product ID of the fleet's GPUs and accelerators."""
-    return {
-        (vendor, product)
-        for vendor, product, pci_class in pci_devices.models(conn)
-        if is_for_compute({"vendor_id": vendor, "product_id": product, "class": pci_class})
-    }
 
 
 def with_built_in(services: ApiServices, pools: Iterable[Pool]) -> AliasTable:

@@ -10,10 +10,10 @@ from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.jetbridge.access import PREFIX
-from jetbridge.api.jetbridge.built_in_aliases import gpu_models
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.results import returns
 from jetbridge.db import flavors, queue, request_specs
+from jetbridge.db.gpus import gpu_models
 from jetbridge.errors import JetbridgeError
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.footprint import releases_on_stop

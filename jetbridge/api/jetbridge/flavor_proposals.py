@@ -14,13 +14,14 @@ from fastapi import APIRouter
 from jetbridge.accelerator.profile import PROFILE, request_groups
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.jetbridge.access import PREFIX
-from jetbridge.api.jetbridge.built_in_aliases import gpu_models, readable_name, selects, with_built_in
+from jetbridge.api.jetbridge.built_in_aliases import readable_name, selects, with_built_in
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
 from jetbridge.db import accelerators, compute_nodes, device_profiles, flavors, kinds, pools
 from jetbridge.db.connection import Connection
+from jetbridge.db.gpus import gpu_models
 from jetbridge.db.holdings import VGPU
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.accelerator import Accelerator, AttachType, DeviceProfile

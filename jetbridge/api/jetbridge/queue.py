@@ -1,4 +1,4 @@
-"""/jetbridge/v1/queue: the requests that wait for devices. Members see only their project's."""
+"""/jetbridge/v1/queue: the requests that wait for devices. Members see their project's, and count the rest."""
 
 from __future__ import annotations
 
@@ -37,8 +37,10 @@ def index(call: ComputeCall, names: NamesOf) -> QueueView:
 
     Each has a plain ``sentence``, of which its ``reason`` is the detail.
     """
+    scope = call.context.project_scope
     with call.services.database.read() as conn:
-        listed = queue.listing(conn, call.context.project_scope)
+        listed = queue.listing(conn, scope)
+        others = 0 if scope is None else queue.count_of_others(conn, scope)
         arrivals = {each.spec.instance_uuid: _arrival(conn, each) for each in listed if each.moving_to}
         models = DeviceNames.read(conn) if listed else DeviceNames((), frozenset())
     positions = server_sentences.forecast(call.services, call.context, listed) if listed else {}
@@ -47,7 +49,8 @@ def index(call: ComputeCall, names: NamesOf) -> QueueView:
         uuid, sentence = each.spec.instance_uuid, server_sentences.of_request(each, positions, models)
         view = _view(each, names, sentence, *positions.get(uuid, (None, None)))
         views.append(_while_moving(view, *arrivals[uuid]) if uuid in arrivals else view)
-    return {"queue": sorted(views, key=lambda view: view["position"] or 0), "project_id": call.context.project_scope}
+    views.sort(key=lambda view: view["position"] or 0)
+    return {"queue": views, "project_id": scope, "others_waiting": others}
 
 
 @router.delete("/{key}", dependencies=[needs("jetbridge:queue:cancel")], **returns_nothing())
@@ -95,6 +98,7 @@ def _view(
         "project_id": spec.project_id,
         "project_name": names.projects.get(spec.project_id, spec.project_id),
         "user_id": listed.user_id,
+        "user": names.user(listed.user_id),
         "flavor": spec.flavor.name,
         "action": listed.action,
         "devices": sum(requested_devices(spec).values()),

@@ -95,7 +95,12 @@ def index(call: ComputeCall, names: NamesOf, ended: bool = False) -> Reservation
         enabled = choices.allows_reservations(conn, call.services.settings.reservations_enabled)
     return {
         "reservations": [
-            {**view, "project_name": names.projects.get(view["project_id"], view["project_id"])} for view in views
+            {
+                **view,
+                "project_name": names.projects.get(view["project_id"], view["project_id"]),
+                "user": names.user(view["user_id"]),
+            }
+            for view in views
         ],
         "enabled": enabled,
         "max_duration_seconds": duration,

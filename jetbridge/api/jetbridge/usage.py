@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from fastapi import APIRouter
 
@@ -14,12 +14,12 @@ from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.api.times import parse_time
-from jetbridge.db import holdings, load
+from jetbridge.db import holdings, load, unused_reservations
 from jetbridge.db.clock import utcnow
 from jetbridge.db.holdings import Holding
 from jetbridge.errors import Invalid
 from jetbridge.quota.device_hours import GROUPINGS, busy_hours, device_hours
-from jetbridge.views.usage import Grouping, UsageGroup, UsageReport, UsageRow
+from jetbridge.views.usage import Grouping, UnusedReservation, UsageGroup, UsageReport, UsageRow
 
 router = APIRouter(prefix=PREFIX)
 
@@ -51,6 +51,7 @@ def usage(
         times = load.busy_times(conn, period_start, period_end, scope)
         again = holdings.in_period(conn, period_start, period_end, scope) if times else ()
         busy = busy_hours(again, times, (period_start, period_end), groupings, utcnow())
+        unused = unused_reservations.overlapping(conn, period_start, period_end, scope)
     rows: list[UsageRow] = []
     for key, value in hours.items():
         group = _group_view(zip(groupings, key, strict=True), names, servers)
@@ -63,7 +64,28 @@ def usage(
         "by": groupings,
         "total_hours": sum(hours.values()),
         "rows": rows,
+        "unused_reservations": _unused_views(unused, period_start, period_end, names),
     }
+
+
+def _unused_views(
+    periods: Iterable[unused_reservations.Period], start: datetime, end: datetime, names: Names
+) -> list[UnusedReservation]:
+    views: dict[str, UnusedReservation] = {}
+    for each in periods:
+        if each.reservation_uuid not in views:
+            views[each.reservation_uuid] = {
+                "id": each.reservation_uuid,
+                "name": each.name,
+                "project": names.projects.get(each.project_id, each.project_id),
+                "project_id": each.project_id,
+                "user": names.user(each.user_id),
+                "user_id": each.user_id,
+                "device_hours": 0,
+            }
+        length = min(each.ended_at or end, end) - max(each.started_at, start)
+        views[each.reservation_uuid]["device_hours"] += each.devices * max(length / timedelta(hours=1), 0)
+    return list(views.values())
 
 
 def _group_view(values: Iterable[tuple[Grouping, str]], names: Names, servers: Mapping[str, str]) -> UsageGroup:

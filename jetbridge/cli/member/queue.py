@@ -11,7 +11,7 @@ from jetbridge.cli.shared.own_servers import Others, Yes, resolve
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import table_time
 
-COLUMNS = ("POSITION", "SERVER", "PROJECT", "ACTION", "FLAVOR", "EXPECTED START", "WAITS UNTIL", "REASON")
+COLUMNS = ("POSITION", "SERVER", "PROJECT", "ACTION", "FLAVOR", "EXPECTED START", "WAITS UNTIL", "REASON", "OWNER")
 
 
 @with_service
@@ -27,7 +27,8 @@ def queue(
 
     A request waits if it asks to: `jetbridge launch`, `jetbridge start --queue 2h`
     or `openstack server create --hint wait=2h`. With the flavor property
-    jetbridge:wait, it waits unasked.
+    jetbridge:wait, it waits unasked. The project with the least recent use goes
+    first, and within a project the person.
 
     A start can also be cancelled while it copies its server
     to another host. After a cancel, a stopped or shelved server stays so.
@@ -66,11 +67,15 @@ def queue(
             table_time(one["expected_start"]) or ("unknown" if one["position"] else "now"),
             table_time(one["expires_at"]),
             f"{one['reason']}; then it moves to another host" if one["position"] and one["moves"] else one["reason"],
+            one.get("user"),
         )
         for one in found
     ]
     scope = " in your project; other projects' requests are not listed" if reply["project_id"] else ""
     print_table(COLUMNS, rows, empty=f"no request waits for devices{scope}")
+    if others := reply.get("others_waiting"):
+        waiting = "1 request of another project waits" if others == 1 else f"{others} requests of other projects wait"
+        note(f"{waiting}: see `jetbridge who`")
     for one in found:
         if sentence := said(one["sentence"], advice=False):
             note(f"server {cell(one['server_name'])}: {sentence}")

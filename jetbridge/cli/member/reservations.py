@@ -103,11 +103,12 @@ def list_reservations(
             table_time(one["end"], exact=True),
             _status(one),
             one["id"],
+            one.get("user"),
         )
         for one in found["reservations"]
     ]
     empty = "no reservations" if found["enabled"] else "no reservations; an admin can run `jetbridge allow reserve`"
-    print_table(("NAME", "PROJECT", "FLAVOR", "COUNT", "START", "END", "STATUS", "ID"), rows, empty=empty)
+    print_table(("NAME", "PROJECT", "FLAVOR", "COUNT", "START", "END", "STATUS", "ID", "OWNER"), rows, empty=empty)
     _warn_at_risk(found["reservations"])
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import csv
 import re
 import sys
+from collections import defaultdict
 from collections.abc import Callable
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Annotated
@@ -44,7 +45,8 @@ def usage(
     has since been deleted. Admins see all projects, and members their own.
 
     MEASURED are the hours for which the server's GPU load is known, and BUSY
-    those of them in which its GPUs worked.
+    those of them in which its GPUs worked. Hours that were reserved and not used
+    follow the total, and are not part of it. They count in the queue.
 
     [bold]Examples[/bold]
 
@@ -79,6 +81,17 @@ def usage(
         )
         if rows:
             note(f"{report['total_hours']:.2f} device-hours {period}")
+        _note_unused(report)
+
+
+def _note_unused(report: UsageReport) -> None:
+    from jetbridge.cli.shared.output import cell, note
+
+    hours: dict[tuple[str, str], float] = defaultdict(float)
+    for each in report.get("unused_reservations", []):
+        hours[each["project"], each["user"]] += each["device_hours"]
+    for (project, user), total in sorted(hours.items()):
+        note(f"reserved and not used by {cell(user)} of {cell(project)}: {total:.2f} device-hours")
 
 
 def write_csv(report: UsageReport) -> None:

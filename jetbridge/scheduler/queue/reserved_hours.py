@@ -6,7 +6,6 @@ from collections import Counter
 
 from jetbridge.db import reservations, unused_reservations
 from jetbridge.db.connection import Connection
-from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import Reservation
 from jetbridge.queueing.blockers import unused_places
 from jetbridge.queueing.state import State
@@ -23,7 +22,9 @@ def changes(conn: Connection, state: State) -> list[tuple[Reservation, int]]:
     unused = Counter[str]()
     for place in unused_places(Timetable(state)):
         if place.reservation in stored:
-            unused[place.reservation] += min(place.devices, _devices_without_nics(stored[place.reservation].spec))
+            unused[place.reservation] += min(
+                place.devices, demand.devices_without_ports(stored[place.reservation].spec)
+            )
     return [(each, unused[uuid]) for uuid, each in stored.items() if unused[uuid] != recorded[uuid]]
 
 
@@ -33,7 +34,3 @@ def record(conn: Connection, state: State) -> None:
         unused_reservations.end(conn, reservation.id, state.now)
         if devices:
             unused_reservations.begin(conn, reservation, devices, state.now)
-
-
-def _devices_without_nics(spec: RequestSpec) -> int:
-    return sum(each.count for each in spec.pci_requests if not each.from_port) + demand.of_groups(spec).total()

@@ -29,6 +29,7 @@ from jetbridge.queueing.idle import idle_victims
 from jetbridge.rpc.bus import Bus
 from jetbridge.scheduler.allocation import SOURCE
 from jetbridge.scheduler.fleet import Fleet
+from jetbridge.scheduler.queue import wanted_notices
 from jetbridge.scheduler.queue.admission import HAND_OVER_MARGIN
 from jetbridge.scheduler.queue.reader import StateReader, is_overdue
 from jetbridge.scheduler.queue.view import QueueView
@@ -103,6 +104,7 @@ class QueueService:
             for operation in self._reader.locked(self._apply):
                 assert self._bus is not None
                 workflows.announce(self._bus, operation.fields.caller, operation, SOURCE)
+        wanted_notices.record(self._database, view, plan.wanted)
 
     def _apply(self, conn: Connection, view: QueueView) -> list[Operation]:
         """Return the operations to announce."""

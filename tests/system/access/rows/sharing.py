@@ -58,6 +58,7 @@ ROWS = [
     Row(f"POST {J}/servers/<server>/tunnels", (401, 403, 404, OK, 403), {"port": 22}),
     Row(f"POST {J}/servers/<server>/job", (401, 403, 404, OK, 403), {"command": ["true"]}, ok=409),
     Row(f"GET {J}/servers/<server>/job", (401, OK, 404, OK, 403), ok=404),
+    Row(f"GET {J}/holders", ANY_USER),
     Row(f"GET {J}/queue", ANY_USER),
     Row(f"DELETE {J}/queue/<server>", WRITE, ok=409),
     Row(f"GET {J}/deadlines", ANY_USER),

@@ -1,13 +1,17 @@
 // The requests that wait for devices, and the reservations.
 
+import { holdersCard } from "../components/holders.js";
 import { live } from "../components/live.js";
-import { cancelButton, loadQueue, reasonOf } from "../components/queue.js";
+import { cancelButton, reasonOf } from "../components/queue.js";
 import { detail, happened } from "../components/sentences.js";
 import { actions, badge, card, empty, heading, hint, link, table } from "../components/ui.js";
-import { session } from "../lib/api.js";
+import { get, OURS, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { time, words } from "../lib/format.js";
 import { reservationsCard } from "./reservations.js";
+
+/** @returns {Promise<QueueView>} */
+const load = () => get(`${OURS}/queue`);
 
 /** @param {Visit} visit */
 export default function queuePage({ signal }) {
@@ -15,25 +19,28 @@ export default function queuePage({ signal }) {
     heading("Queue and reservations", { text: "Whose turn it is on the GPUs." }),
     card(
       "Queue",
-      live(signal, loadQueue, queueTable, () => 5),
-      hint("Projects with less recent GPU time go first"),
+      live(signal, load, render, () => 5),
+      hint("Projects and people with less recent GPU time go first"),
     ),
+    holdersCard(signal),
     reservationsCard(signal),
   ];
 }
 
+/** @param {QueueView} view */
+function render({ queue, others_waiting: others }) {
+  const ofOthers = `${others} ${others === 1 ? "request of another project is" : "requests of other projects are"} waiting`;
+  if (queue.length) return [queueTable(queue), others > 0 && hint(`${ofOthers} too.`)];
+  return empty(others ? ofOthers : "No request is waiting", "A launch or a start can wait for busy GPUs.");
+}
+
 /** @param {QueueEntryView[]} queue */
 function queueTable(queue) {
-  if (!queue.length)
-    return empty(
-      "No request is waiting",
-      "A launch or a start can wait for busy GPUs. Members see only their own project's requests.",
-    );
   const rows = queue.map((entry) => [
     entry.position ?? badge("Starting", "good"),
     [
       h("strong", "", link(entry.server_name, ["servers", entry.server_id])),
-      hint(session.projects[entry.project_id] ?? entry.project_id),
+      hint(entry.user, " · ", session.projects[entry.project_id] ?? entry.project_id),
     ],
     [`${words(entry.action)} ${entry.flavor}`, entry.preempted && hint("Preempted"), hint("Since ", time(entry.since))],
     entry.sentence ? [happened(entry.sentence), detail([reasonOf(entry)])] : reasonOf(entry),

@@ -59,7 +59,7 @@ function timeline(reservations, now) {
           "div",
           "",
           h("div", "row", h("strong", "", each.name || each.flavor.name), badge(label, tone)),
-          hint(`${each.count} × ${each.flavor.name} · ${session.projects[each.project_id] ?? each.project_id}`),
+          hint(`${each.count} × ${each.flavor.name} · ${each.user} · ${session.projects[each.project_id] ?? each.project_id}`),
           each.at_risk && hint(`No host has room for ${counted(each.missing, "server")}: ${each.risk}.`),
           h(
             "div",

@@ -41,10 +41,12 @@ async function load() {
   const dates = Array.from({ length: Number(days) }, (_, ago) =>
     new Date(Date.now() - ago * DAY_MS).toISOString().slice(0, 10),
   ).reverse();
-  const { rows } = await get(`${OURS}/usage`, { start: `${dates[0]}T00:00:00Z`, by: `${by},day` });
+  const query = { start: `${dates[0]}T00:00:00Z`, by: `${by},day` };
+  const { rows, unused_reservations } = await get(`${OURS}/usage`, query);
   return {
     dates,
     by,
+    unused: unused_reservations,
     rows: rows.map((row) => ({
       day: row.day ?? "",
       name: row[by] ?? "",
@@ -87,7 +89,20 @@ export default function usagePage({ signal }) {
 }
 
 /** @param {Awaited<ReturnType<typeof load>>} data */
-function render({ dates, by, rows }) {
+const render = (data) => [heldCards(data), data.unused.length > 0 && unusedCard(data.unused)];
+
+/** @param {UnusedReservation[]} unused */
+function unusedCard(unused) {
+  const rows = unused.map((each) => [each.name || each.id, each.user, each.project, decimal(each.device_hours)]);
+  return card(
+    "Reserved and not used",
+    table(["Reservation", "Owner", "Project", "Device-hours"], rows),
+    hint("Counts in the queue, but not in the totals"),
+  );
+}
+
+/** @param {Awaited<ReturnType<typeof load>>} data */
+function heldCards({ dates, by, rows }) {
   if (!rows.length)
     return card(
       "Device-hours per day",

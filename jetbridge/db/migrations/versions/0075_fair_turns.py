@@ -7,8 +7,8 @@ from alembic import op
 
 from jetbridge.db.types import moment, short_text
 
-revision = "0073"
-down_revision = "0072"
+revision = "0075"
+down_revision = "0074"
 branch_labels = None
 depends_on = None
 
