@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -22,7 +23,7 @@ from jetbridge.install import bound_offers, machine
 from jetbridge.install.boot_files import IOMMU_ARGUMENT, NVLINK, Binding, BootFiles, has_initramfs_tools
 from jetbridge.install.plan import CONFIG, PlannedFile
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.gpu_flavor import gpu_flavor
+from jetbridge.model.gpu_flavor import HostCards
 from jetbridge.pci.binding import Card, Host, Intent, candidates, choose, refusal
 from jetbridge.pci.iommu import is_vfio
 from jetbridge.pci.next_boot import BootSettings, Conflict, conflicts, turns_iommu_on
@@ -255,5 +256,6 @@ def _with_offers(plan: Plan, configured: Machine, host: Host, functions: Mapping
         if model in aliases:
             wanted.append(aliases[model])
     gpus = [each for each in candidates(host.facts.reports) if each in host.intent.offered or each in plan.chosen]
-    flavors = [gpu_flavor(alias, (machine.host_size(state), len(gpus))) for alias in dict.fromkeys(wanted)]
-    return replace(plan, lines=lines, flavors=bound_offers.missing_flavors(state, flavors))
+    counts = Counter(aliases.get((functions[each].vendor_id, functions[each].product_id)) for each in gpus)
+    by_alias = {alias: HostCards(machine.host_size(state), len(gpus), counts[alias]) for alias in wanted}
+    return replace(plan, lines=lines, flavors=bound_offers.missing_flavors(state, by_alias))

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from pathlib import Path
 
 from jetbridge.db import flavors as flavor_rows
 from jetbridge.db.engine import Database
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.gpu_flavor import requested_aliases
+from jetbridge.model.gpu_flavor import HostCards, gpu_flavor, larger_gpu_flavors, requested_aliases
 from jetbridge.pci.binding import Card
 from jetbridge.service.statedir import StateDir
 from jetbridge.virt.scan import device_spec_line
@@ -54,15 +54,21 @@ def without_cards(text: str, cards: Sequence[Card]) -> str:
     return "".join(kept_lines())
 
 
-def missing_flavors(state: Path, flavors: Sequence[Flavor]) -> list[Flavor]:
-    """Return the flavors whose name is free, and whose alias no flavor asks for. Raises ``DatabaseUnusable``."""
+def missing_flavors(state: Path, cards_by_alias: Mapping[str, HostCards]) -> list[Flavor]:
+    """Return the flavors whose name is free, and whose cards no flavor asks for. Raises ``DatabaseUnusable``."""
     with closing(Database(StateDir(state).database_url)) as database:
         database.check_schema()
         with database.read() as conn:
             existing = flavor_rows.find(conn, is_public=None)
     names = {name for each in existing for name in (each.name, each.flavorid)}
     aliases = requested_aliases(existing)
-    return [each for each in flavors if each.name not in names and not requested_aliases([each]) & aliases]
+    missing = []
+    for alias, host in cards_by_alias.items():
+        single = gpu_flavor(alias, (host.size, host.gpus))
+        if single.name not in names and alias not in aliases:
+            missing.append(single)
+        missing += larger_gpu_flavors(alias, [*existing, *missing], [host])
+    return missing
 
 
 def create_flavors(state: Path, flavors: Sequence[Flavor]) -> None:

@@ -5,13 +5,14 @@ Only GPUs and accelerators are candidates, so a disk or a NIC of the host is nev
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import RELEASE_KEY
+from jetbridge.model.gpu_flavor import HostCards, gpu_flavor, larger_gpu_flavors
 from jetbridge.model.gpu_flavor import HostSize as HostSize
-from jetbridge.model.gpu_flavor import gpu_flavor
 from jetbridge.pci.binding import Function
 from jetbridge.virt.scan import ScannedFunction, Suggestion
 
@@ -45,8 +46,12 @@ def find_gpus(functions: Sequence[ScannedFunction], bound: Collection[Function] 
 
 
 def propose_flavors(gpus: Sequence[Gpu], host: HostSize) -> list[Flavor]:
-    """Return a small flavor, and one per GPU model. The host can run one server on each GPU at once."""
+    """Return a small flavor, and those of each GPU model. The host can run one server on each GPU at once."""
     offered = [gpu for gpu in gpus if gpu.objection is None]
-    aliases = dict.fromkeys(gpu.lines.alias_name for gpu in offered)
+    aliases = Counter(gpu.lines.alias_name for gpu in offered)
     small = Flavor(0, "small", "small", vcpus=1, memory_mb=1024, root_gb=5, extra_specs={RELEASE_KEY: "true"})
-    return [small, *(gpu_flavor(alias, (host, len(offered))) for alias in aliases)]
+    flavors = [small]
+    for alias, cards in aliases.items():
+        single = gpu_flavor(alias, (host, len(offered)))
+        flavors += [single, *larger_gpu_flavors(alias, [single], [HostCards(host, len(offered), cards)])]
+    return flavors

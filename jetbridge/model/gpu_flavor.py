@@ -1,17 +1,22 @@
-"""Sizes the flavor for one GPU, so that a host can run one server on each of its GPUs at once."""
+"""Sizes the flavors for one GPU and for several, so that a host can use all its GPUs at once."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import RELEASE_KEY
 from jetbridge.model.load import REPORT_KEY
+from jetbridge.model.waiting import PREEMPTIBLE_KEY
 
 ALIAS_KEY = "pci_passthrough:alias"
 _FRACTION_KEPT_FOR_HOST = 0.2
 _MAX_VCPUS, _MAX_MEMORY_GB, _MAX_DISK_GB = 16, 128, 100
+_LARGER_COUNTS = (2, 4, 8)
+_NOT_SCALABLE = ("hw:numa_", "hw:cpu_", "hw:mem_page_size", "resources", PREEMPTIBLE_KEY)
+"""The prefixes of keys that tie a flavor to its size or to one NUMA node, or that make it no ordinary turn."""
 
 
 @dataclass(frozen=True)
@@ -19,6 +24,14 @@ class HostSize:
     cpus: int
     memory_gb: int
     disk_gb: int
+
+
+class HostCards(NamedTuple):
+    """``cards`` counts the host's cards of one model, and ``gpus`` all devices that share its CPUs and memory."""
+
+    size: HostSize
+    gpus: int
+    cards: int
 
 
 def gpu_flavor(alias: str, *hosts: tuple[HostSize, int]) -> Flavor:
@@ -37,16 +50,65 @@ def profile_flavor(name: str, profile: str, *hosts: tuple[HostSize, int]) -> Fla
     return _sized(name, {"accel:device_profile": profile}, hosts)
 
 
+def larger_gpu_flavors(alias: str, flavors: Sequence[Flavor], hosts: Sequence[HostCards]) -> Iterator[Flavor]:
+    """Yield the flavors for 2, 4 and 8 cards of an alias that ``flavors`` lack."""
+    singles = [
+        each for each in flavors if _requests(each) == {alias: "1"} and "accel:device_profile" not in each.extra_specs
+    ]
+    offered = {_requests(each).get(alias) for each in flavors}
+    names = {name for each in flavors for name in (each.name, each.flavorid)}
+    for count, flavor in scaled(singles, hosts):
+        if str(count) not in offered and flavor.name not in names:
+            yield replace(flavor, extra_specs={**flavor.extra_specs, ALIAS_KEY: f"{alias}:{count}"})
+
+
+def scaled(singles: Iterable[Flavor], hosts: Sequence[HostCards]) -> Iterator[tuple[int, Flavor]]:
+    """Yield each larger count that a host has, with a one-card flavor scaled to it. The caller asks for the cards.
+
+    The copy keeps the keys, so that a second card evades no time limit. It keeps the disk, so that a server can change
+    back to one card.
+    """
+    single = max(
+        filter(_is_scalable, singles), key=lambda each: (RELEASE_KEY in each.extra_specs, each.memory_mb), default=None
+    )
+    if single is None:
+        return
+    for count, name in zip(_LARGER_COUNTS, larger_names(single.name), strict=True):
+        if shares := [(each.size, each.gpus / count) for each in hosts if each.cards >= count]:
+            vcpus = _share(shares, "cpus", count * single.vcpus)
+            memory_mb = min(_share(shares, "memory_gb", count * _MAX_MEMORY_GB) * 1024, count * single.memory_mb)
+            named = replace(single, id=0, flavorid=name, name=name, description=None)
+            yield count, replace(named, vcpus=vcpus, memory_mb=memory_mb)
+
+
+def larger_names(name: str) -> list[str]:
+    return [f"{name}.x{count}" for count in _LARGER_COUNTS]
+
+
 def requested_aliases(flavors: Iterable[Flavor]) -> set[str]:
-    terms = (term for flavor in flavors for term in flavor.extra_specs.get(ALIAS_KEY, "").split(","))
-    return {term.partition(":")[0].strip() for term in terms} - {""}
+    return {alias for flavor in flavors for alias in _requests(flavor)}
+
+
+def _requests(flavor: Flavor) -> dict[str, str]:
+    terms = (term.partition(":") for term in flavor.extra_specs.get(ALIAS_KEY, "").split(","))
+    return {alias.strip(): count.strip() for alias, _, count in terms if alias.strip()}
+
+
+def _is_scalable(flavor: Flavor) -> bool:
+    is_offered = flavor.is_public and not flavor.disabled
+    return is_offered and not any(key.startswith(_NOT_SCALABLE) for key in flavor.extra_specs)
+
+
+def _share(hosts: Iterable[tuple[HostSize, float]], field: str, limit: int) -> int:
+    """``hosts`` pairs each host's size with the number of such servers that it must hold."""
+    shares = (int(getattr(size, field) * (1 - _FRACTION_KEPT_FOR_HOST) / servers) for size, servers in hosts)
+    return max(1, min(limit, *shares))
 
 
 def _sized(name: str, request: dict[str, str], hosts: tuple[tuple[HostSize, int], ...]) -> Flavor:
-    def share(field: str, limit: int) -> int:
-        return max(
-            1, min(limit, *(int(getattr(size, field) * (1 - _FRACTION_KEPT_FOR_HOST) / gpus) for size, gpus in hosts))
-        )
-
-    sizes = share("cpus", _MAX_VCPUS), share("memory_gb", _MAX_MEMORY_GB) * 1024, share("disk_gb", _MAX_DISK_GB)
+    sizes = (
+        _share(hosts, "cpus", _MAX_VCPUS),
+        _share(hosts, "memory_gb", _MAX_MEMORY_GB) * 1024,
+        _share(hosts, "disk_gb", _MAX_DISK_GB),
+    )
     return Flavor(0, name, name, *sizes, extra_specs={**request, RELEASE_KEY: "true", REPORT_KEY: "true"})

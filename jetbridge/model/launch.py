@@ -75,7 +75,10 @@ def choose_flavor(flavors: Sequence[FlavorRow], wanted: GpuRequest | None = None
         raise _gpu_choices(f"there is no GPU named {model!r}", with_gpus)
     matching = [each for each in of_model if number in (None, _count(each))]
     if not matching:
-        problem = f"no server with {number} of these GPUs is offered. An admin can add one if a machine has that many"
+        problem = (
+            f"no server with {number} of these GPUs is offered. If a machine has 2, 4 or 8, an admin adds those sizes"
+            " with `jetbridge flavor generate`"
+        )
         raise _gpu_choices(problem, with_gpus)
     if len({_model(each) for each in matching}) > 1:
         raise _gpu_choices("there are several GPU models", matching)

@@ -55,3 +55,5 @@ class FlavorRulesChange(FlavorRules):
 
     servers: list[ServerRules]
     differing: int
+    larger: list[str]
+    """The flavors with more of the same cards, which get the same change."""

@@ -1,4 +1,4 @@
-"""/jetbridge/v1/flavor-proposals: a flavor for each GPU alias, vGPU class and accelerator that no flavor asks for."""
+"""/jetbridge/v1/flavor-proposals: the missing flavors of each GPU alias, vGPU class and accelerator."""
 
 from __future__ import annotations
 
@@ -26,7 +26,16 @@ from jetbridge.db.holdings import VGPU
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.accelerator import Accelerator, AttachType, DeviceProfile
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.gpu_flavor import HostSize, gpu_flavor, profile_flavor, requested_aliases, vgpu_flavor
+from jetbridge.model.gpu_flavor import (
+    HostCards,
+    HostSize,
+    gpu_flavor,
+    larger_gpu_flavors,
+    profile_flavor,
+    requested_aliases,
+    scaled,
+    vgpu_flavor,
+)
 from jetbridge.pci.pool import Pool
 from jetbridge.policy.engine import require
 from jetbridge.quota import objects
@@ -106,6 +115,9 @@ class _Fleet:
     def shares_of(self, nodes: Iterable[int]) -> set[tuple[HostSize, int]]:
         return {self.shares[node] for node in nodes if node in self.shares}
 
+    def hosts_with(self, cards_by_node: Mapping[int, int]) -> list[HostCards]:
+        return [HostCards(*self.shares[node], cards) for node, cards in cards_by_node.items() if node in self.shares]
+
 
 def _proposals(services: ApiServices) -> list[_Proposal]:
     with services.database.read() as conn:
@@ -120,6 +132,8 @@ def _proposals(services: ApiServices) -> list[_Proposal]:
         for proposal in chain.from_iterable(generators):
             taken.add(proposal.flavor.name)
             found.append(proposal)
+        if services.accelerators:
+            found += _for_several_accelerators(conn, fleet, existing, tuple(found))
         return found
 
 
@@ -129,8 +143,6 @@ def _for_aliases(
     in_use = requested_aliases(existing)
     aliases = with_built_in(services, chain.from_iterable(fleet.gpus.values()))
     for alias in aliases.values():
-        if alias.name in in_use:
-            continue
         shares = fleet.shares_of(node for node, gpus in fleet.gpus.items() if selects(services, alias, gpus))
         name = f"gpu.{alias.name}"
         is_built_in = alias.name not in services.aliases
@@ -138,8 +150,15 @@ def _for_aliases(
             readable = f"gpu.{readable_name(alias)}"
             if readable not in taken:
                 name = readable
-        if shares and name not in taken:
-            yield _Proposal(replace(gpu_flavor(alias.name, *shares), name=name))
+        new = []
+        if shares and name not in taken and alias.name not in in_use:
+            new.append(replace(gpu_flavor(alias.name, *shares), name=name))
+        cards = {
+            node: sum(pool.count for pool in gpus if pool.dev_type != "type-VF" and selects(services, alias, [pool]))
+            for node, gpus in fleet.gpus.items()
+        }
+        new += larger_gpu_flavors(alias.name, [*existing, *new], fleet.hosts_with(cards))
+        yield from (_Proposal(each) for each in new if each.name not in taken)
 
 
 def _for_vgpus(
@@ -170,8 +189,7 @@ def _for_accelerators(
         if not shares:
             continue
         first = cards[0]
-        trait = f"CUSTOM_{first.device_type}_PRODUCT_ID_{first.product_id.upper()}"
-        wanted = ({f"resources:{resource_class}": "1", f"trait:{trait}": "required"},)
+        wanted = (_group_for(first),)
         prefix = "vgpu" if first.handles[0].attach_type is AttachType.MDEV else first.device_type.lower()
         for label in (_label(product), _label(f"{product} {resource_class}")):  # the first that is free
             name = f"{prefix}.{label}"
@@ -185,6 +203,36 @@ def _for_accelerators(
             if tuple(present.groups) == wanted:  # it has outlived a deleted flavor
                 yield _Proposal(profile_flavor(name, profile.name, *shares))
                 break
+
+
+def _for_several_accelerators(
+    conn: Connection, fleet: _Fleet, existing: Sequence[Flavor], proposed: Sequence[_Proposal]
+) -> Iterator[_Proposal]:
+    """Scale the flavors that ask for one whole card with a generated device profile."""
+    known = [*existing, *(each.flavor for each in proposed)]
+    profiles = [*device_profiles.listing(conn), *(each.profile for each in proposed if each.profile)]
+    groups = {each.name: tuple(each.groups) for each in profiles}
+
+    def asking_for(wanted: Sequence[Mapping[str, str]]) -> list[Flavor]:
+        return [each for each in known if groups.get(each.extra_specs.get(PROFILE, "")) == wanted]
+
+    cards_by_group: dict[tuple[tuple[str, str], ...], Counter[int]] = {}
+    for card in fleet.accelerators:
+        if card.handles[0].attach_type is not AttachType.MDEV:
+            cards_by_group.setdefault(tuple(_group_for(card).items()), Counter())[card.compute_node_id] += 1
+    for group, cards in cards_by_group.items():
+        one_card = (dict(group),)
+        for count, flavor in scaled(asking_for(one_card), fleet.hosts_with(cards)):
+            name, wanted = f"{flavor.extra_specs[PROFILE]}-x{count}", one_card * count
+            is_taken = groups.get(name, wanted) != wanted or any(each.name == flavor.name for each in known)
+            if not is_taken and not asking_for(wanted):
+                profile = None if name in groups else DeviceProfile("", name, wanted)
+                yield _Proposal(replace(flavor, extra_specs={**flavor.extra_specs, PROFILE: name}), profile)
+
+
+def _group_for(card: Accelerator) -> dict[str, str]:
+    trait = f"CUSTOM_{card.device_type}_PRODUCT_ID_{card.product_id.upper()}"
+    return {f"resources:{card.resource_class}": "1", f"trait:{trait}": "required"}
 
 
 def _served_models(

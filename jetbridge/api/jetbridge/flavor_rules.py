@@ -27,6 +27,7 @@ from jetbridge.errors import NotFound
 from jetbridge.extra_specs.combinations import check_limits
 from jetbridge.model.eviction import Eviction
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.gpu_flavor import larger_names
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import format_duration, limit_seconds
 from jetbridge.model.turn_rules import (
@@ -72,6 +73,7 @@ class Rules(Body):
 def change(key: Line, body: Rules, call: ComputeCall, names: NamesOf) -> FlavorRulesChange:
     """Set the ``wait``, ``time_limit`` or ``idle_limit`` of a flavor, given by name or id. Null removes a rule.
 
+    The change also reaches its ``larger`` flavors, which are named NAME.x2, NAME.x4 and NAME.x8.
     With ``existing``, its ``servers`` get the flavor's rules from their next start. Each is listed with its resulting
     ``rules``, what happens ``at_deadline``, and its ``exemptions``. Otherwise ``differing`` counts the servers whose limits
     stay unlike the flavor's. ``dry_run`` changes nothing.
@@ -81,18 +83,26 @@ def change(key: Line, body: Rules, call: ComputeCall, names: NamesOf) -> FlavorR
     values = {rule: getattr(body, rule) for rule in RULES if rule in body.model_fields_set}
 
     def work(conn: Connection) -> tuple[FlavorRulesChange, list[str]]:
-        before = _find(conn, key)
-        flavor = _checked(call, before, with_values(before, values))
-        found, keys = servers.find(conn, ServerFilter(flavorid=flavor.flavorid)), keys_of(flavor)
-        if not body.dry_run:
-            _store(call, conn, before, flavor, found if body.existing else ())
+        named, *larger = _find_with_larger(conn, key)
         view: FlavorRulesChange = {
-            "flavor": {"id": flavor.flavorid, "name": flavor.name},
-            "rules": values_of(flavor),
-            "servers": [_server_view(conn, names, each, keys) for each in found if body.existing],
-            "differing": 0 if body.existing else sum(_differs(conn, each, flavor) for each in found),
+            "flavor": {"id": named.flavorid, "name": named.name},
+            "rules": values_of(with_values(named, values)),
+            "larger": [each.name for each in larger],
+            "servers": [],
+            "differing": 0,
         }
-        return view, [each.uuid for each in found if body.existing and not turn_rules.holds_gpus(each)]
+        without_gpus = []
+        for before in (named, *larger):
+            flavor = _checked(call, before, with_values(before, values))
+            found = servers.find(conn, ServerFilter(flavorid=flavor.flavorid))
+            if not body.dry_run:
+                _store(call, conn, before, flavor, found if body.existing else ())
+            if body.existing:
+                view["servers"] += [_server_view(conn, names, each, keys_of(flavor)) for each in found]
+                without_gpus += [each.uuid for each in found if not turn_rules.holds_gpus(each)]
+            else:
+                view["differing"] += sum(_differs(conn, each, flavor) for each in found)
+        return view, without_gpus
 
     database = call.services.database
     if body.dry_run:
@@ -106,12 +116,12 @@ def change(key: Line, body: Rules, call: ComputeCall, names: NamesOf) -> FlavorR
     return view
 
 
-def _find(conn: Connection, key: str) -> Flavor:
+def _find_with_larger(conn: Connection, key: str) -> list[Flavor]:
     known = flavors.find(conn, is_public=None)
     matches = [each for each in known if each.flavorid == key] or [each for each in known if each.name == key]
     if not matches:
         raise NotFound(f"Flavor {key!r} could not be found. `openstack flavor list --all` shows the flavors.")
-    return matches[0]
+    return [matches[0], *(each for name in larger_names(matches[0].name) for each in known if each.name == name)]
 
 
 def _checked(call: Call, before: Flavor, after: Flavor) -> Flavor:

@@ -33,6 +33,7 @@ def generate(
 ) -> None:
     """Create a flavor for each GPU alias, vGPU class and accelerator that no flavor asks for, sized as `jetbridge init` does.
 
+    It also adds NAME.x2, NAME.x4 and NAME.x8 where a host has that many cards, with the rules of the flavor for one.
     Run it after a host has joined, or after you have enabled a GPU or vGPU type in jetbridge.conf and restarted the service.
     A model without an alias line gets its built-in alias, and an accelerator gets a device profile. No existing flavor changes.
 
@@ -78,6 +79,7 @@ def rules(
 
     A duration is written as 90m, 8h or 2d, and `none` removes a rule. The
     wait applies to every later request. The limits apply to new servers.
+    A change also reaches the flavors for more cards, such as gpu.A100.x2.
 
     --existing lists the flavor's servers and what a deadline does to each,
     and asks before it changes them. No server is stopped now, and a limit
@@ -105,19 +107,21 @@ def rules(
             if change["servers"]:
                 confirm(yes, "nothing was changed", "Give these servers the rules from their next start?")
             change = client.flavors.set_rules(name, values, existing=existing)
-        result, differing = change, change["differing"]
+        result, differing, larger = change, change["differing"], change.get("larger", [])
     else:
-        result, differing = _present_rules(client, name), 0
+        result, differing, larger = _present_rules(client, name), 0, []
     if as_json:
         print_json(result)
         return
     listed = ", ".join(f"{rule.replace('_', ' ')} {cell(value or 'none')}" for rule, value in result["rules"].items())
     print(f"Flavor {cell(result['flavor']['name'])} {'would have' if dry_run else 'has'}: {listed}.")
+    if larger:
+        print(f"The change {'would also apply' if dry_run else 'also applies'} to {cell(', '.join(larger))}.")
     if differing:
         note(f"{differing} of its servers have other limits. --existing changes those too")
     if "wait" in values:
         queued = client.queue.list()
-        if waiting := sum(one["flavor"] == result["flavor"]["name"] for one in queued):
+        if waiting := sum(one["flavor"] in (result["flavor"]["name"], *larger) for one in queued):
             note(f"the wait stays as it was for {counted(waiting, 'request')} in `jetbridge queue`")
 
 

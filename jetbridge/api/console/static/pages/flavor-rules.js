@@ -31,6 +31,7 @@ export function rulesButton({ id, name, extra_specs }) {
       const value = extra_specs[`jetbridge:${rule.name}`] ?? "";
       return field(rule.label, h("input", { name: rule.name, value, placeholder: rule.example }), rule.help);
     }),
+    !/\.x[248]$/.test(name) && h("p", "", `The rules also go to ${name}.x2, .x4 and .x8, if those flavors exist.`),
     checkbox("existing", "Also for existing servers, from their next start. You see them first."),
   ];
   return changeButton(

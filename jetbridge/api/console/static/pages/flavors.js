@@ -73,7 +73,7 @@ function proposals(flavors) {
     flavors.length > 0 &&
     notice(
       "info",
-      "Some GPUs have no flavor",
+      "Some flavors for your GPUs are missing",
       changeButton("Create suggested flavors", "", fields, () => send("POST", PROPOSALS), "Create"),
     )
   );
