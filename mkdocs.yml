@@ -57,6 +57,7 @@ nav:
   - People and projects:
       - how-to/remote-access.md
       - how-to/authentication.md
+      - how-to/allow.md
       - how-to/quotas.md
   - Hosts:
       - how-to/add-a-host.md

@@ -145,7 +145,7 @@ KEYS: tuple[Key, ...] = (
     _scheduling(LIMIT_KEY, "", _DURATION, "Shelve or release the server after this time, such as `8h`."),
     _scheduling(RELEASE_KEY, "", BOOLEAN, "A stopped server gives back its GPUs, CPUs and memory."),
     _scheduling(STAY_KEY, "", BOOLEAN, "A start never moves the released server to another host."),
-    _scheduling(MAX_KEY, "", _DURATION, "The total time up to which the owner can extend the limit."),
+    _scheduling(MAX_KEY, "", _DURATION, "The total time up to which the owner can extend the limit. It overrides `jetbridge allow extend`."),
     _scheduling(WAIT_KEY, "", _WAIT, "How long a create, start or unshelve waits for devices, by default and at most. `0` forbids waiting."),
     _scheduling(PREEMPTIBLE_KEY, "", BOOLEAN, "May use idle or reserved devices, and is stopped when they are needed."),
     _scheduling(IDLE_KEY, "", _DURATION, "Warn and then release a server whose GPUs and CPUs have been idle this long."),

@@ -96,7 +96,8 @@ def _requests(flavor: Flavor) -> dict[str, str]:
 
 def _is_scalable(flavor: Flavor) -> bool:
     is_offered = flavor.is_public and not flavor.disabled
-    return is_offered and not any(key.startswith(_NOT_SCALABLE) for key in flavor.extra_specs)
+    is_like_generated = RELEASE_KEY in flavor.extra_specs or flavor.name.startswith("gpu.")
+    return is_offered and is_like_generated and not any(key.startswith(_NOT_SCALABLE) for key in flavor.extra_specs)
 
 
 def _share(hosts: Iterable[tuple[HostSize, float]], field: str, limit: int) -> int:

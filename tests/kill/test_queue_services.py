@@ -24,9 +24,7 @@ GPUS = 4
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory, rabbit, database_server):
     url, second = database_server("postgresql").new_database(), free_port()
-    cloud = SeparateCloud(
-        tmp_path_factory.mktemp("queue"), rabbit, Settings(database_connection=url, reservations_enabled=True)
-    )
+    cloud = SeparateCloud(tmp_path_factory.mktemp("queue"), rabbit, Settings(database_connection=url))
     cloud.write_fleet(fleet(*(host(name, [gpu(1), gpu(2)]) for name in ("h1", "h2"))))
     cloud.make_schema()
     try:
@@ -48,6 +46,7 @@ def cloud(tmp_path_factory, rabbit, database_server):
         )
         known.close()
         cloud.wait_hosts_reported()
+        cloud.client.patch(f"{cloud.url}/jetbridge/v1/choices", json={"reserve": True}).raise_for_status()
         yield cloud
     finally:
         cloud.stop()

@@ -51,7 +51,7 @@ class TeamCloud(SimulatedCloud):
         lines = [f"{user}:{secret}:{name}:{'admin' if user == ADMIN else 'member'}" for user, name in PROJECTS.items()]
         (folder / "users").write_text("\n".join(lines))
         features = {"auth_strategy": "http_basic", "http_basic_auth_user_file": folder / "users"}
-        super().__init__(folder, replace(Settings(), reservations_enabled=not site.defaults, **features))
+        super().__init__(folder, replace(Settings(), reservations_enabled=None if site.defaults else True, **features))
         self.site = site
         self.client.auth = (ADMIN, PASSWORD)
         self._database: sqlite3.Connection | None = None

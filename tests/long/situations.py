@@ -296,3 +296,21 @@ def a_windows_server_accepts_what_it_offers(scene: Scene) -> None:
     for action in ("rekey", "change-password"):
         if action in offered:
             scene.do(server, action)
+
+
+@situation(defaults=True)
+def what_an_admin_allows_reaches_a_running_server_and_stays_granted(scene: Scene) -> None:
+    choices = "/jetbridge/v1/choices"
+    scene.admin.set_rules("generated", time_limit="8h")
+    server = scene.running("ana", "generated")
+    scene.admin.set_rules("generated", time_limit=None)
+    end, deadline = scene.facts().ends[server.uuid], f"/jetbridge/v1/servers/{server.uuid}/deadline"
+    assert scene.cloud.send("ana", "POST", deadline, {"extend": "1h"}).status_code == 403
+    scene.request(ADMIN, "PATCH", choices, {"extend": "1h", "reserve": True})
+    scene.request("ana", "POST", deadline, {"extend": "1h"})
+    reservation = scene.reserve("cy", flavor="generated")
+    scene.request(ADMIN, "PATCH", choices, {"extend": None, "reserve": False})
+    assert scene.facts().ends[server.uuid] > end
+    scene.take_all_gpus("bo", "generated")
+    scene.must_run(scene.create("cy", "generated"), "its GPU is reserved")
+    scene.request("cy", "DELETE", f"/jetbridge/v1/reservations/{reservation['id']}")

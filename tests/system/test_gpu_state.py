@@ -47,7 +47,7 @@ def codes(loads, server, sent=None):
 
 
 def test_a_member_follows_a_generated_flavors_gpu_from_unknown_to_ready(loads, jetbridge):
-    (proposed,) = loads.ok("POST", "/jetbridge/v1/flavor-proposals")["flavors"]
+    proposed, _ = loads.ok("POST", "/jetbridge/v1/flavor-proposals")["flavors"]
     server = loads.run(loads.flavor(proposed["extra_specs"]), name="train")
     listed = jetbridge("servers")
     assert listed.out.rstrip().endswith("unknown")

@@ -43,7 +43,7 @@ def test_any_mix_of_sizes_fills_a_host_and_a_plain_launch_takes_one_card(start, 
     assert cards_of(site, "plain") == 1
     assert [cards_of(site, f"with-{count}", "--gpu", f"T4:{count}") for count in (4, 2)] == [4, 2]
     site.type("change-flavor", "all", "--gpu", "T4")
-    site.type("start", "all", "--until-running")
+    site.type("start", "all")
 
 
 def test_an_earlier_installation_gets_them_with_its_rules_and_later_rules_reach_them(start):

@@ -22,7 +22,7 @@ PAGES = sorted({*MEMBER_PAGES, *(page.name for page in GUIDES.glob("*.md") if co
 IN_CI = (
     *("backup.md", "recover.md", "install.md"),
     *("volumes.md", "images.md", "authentication.md", "remote-access.md"),
-    *(FIRST_GUIDE, "take-turns.md", "reservations.md"),
+    *(FIRST_GUIDE, "take-turns.md", "reservations.md", "allow.md"),
 )
 """The main guides. `make test-load` runs all."""
 

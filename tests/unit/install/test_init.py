@@ -38,8 +38,13 @@ def test_gpus_are_offered_but_no_bmc_disk_nic_or_gpu_that_shares_their_group(tmp
     assert "Left out: IOMMU group 900 of 0000:e4:00.0 is not viable" in (tmp_path / CONFIG).read_text()
     _, *flavors = propose_flavors(gpus, HostSize(cpus=64, memory_gb=256, disk_gb=2000))
     aliases = parse_aliases(loaded.settings.pci_alias)
-    assert [flavor.extra_specs["pci_passthrough:alias"] for flavor in flavors] == [f"{name}:1" for name in aliases]
-    assert [(flavor.vcpus, flavor.memory_mb, flavor.root_gb) for flavor in flavors] == [(10, 40960, 100)] * 2
+    assert [flavor.extra_specs["pci_passthrough:alias"] for flavor in flavors] == [
+        *(f"{name}:1" for name in aliases),
+        "tesla-t4:2",
+        "tesla-t4:4",
+    ]
+    sizes = [(flavor.vcpus, flavor.memory_mb, flavor.root_gb) for flavor in flavors]
+    assert sizes == [(10, 40960, 100), (10, 40960, 100), (20, 81920, 100), (40, 163840, 100)]
 
 
 @pytest.mark.parametrize(("flags", "status"), [([], 2), (["--dry-run"], 0)])
