@@ -265,7 +265,7 @@ REMEDIES = {
         "jetbridge deadline {server:argument} --extend [{extension}|1h]",
     ),
     "keep": Remedy("Use it, or ask to keep it.", "jetbridge load {server:argument} --postpone 8h"),
-    "allow_extension": Remedy("Ask an administrator to run `jetbridge allow extend {extension}`."),
+    "allow_extension": Remedy("Ask an administrator to allow it.", "jetbridge allow extend {extension}"),
     "ask_extension": Remedy("Save your work, or ask an administrator for more time."),
     "extend_reservation": Remedy(
         "Save your work, or extend the reservation.", "jetbridge reservation change --extend 1h {reservation_id}"
