@@ -12,7 +12,7 @@ from typing import NamedTuple
 from benchmarks.workload import Size
 from jetbridge.queueing.fair_share import decayed_hours
 from jetbridge.queueing.policy import plan
-from jetbridge.queueing.state import Demand, Holder, Host, Need, Pool, Request, Rules, Shape, State
+from jetbridge.queueing.state import Demand, Holder, Host, Need, Person, Pool, Request, Rules, Shape, State
 
 LOAD = 1.2
 HOUR, DAY = 3600, 86400
@@ -30,6 +30,7 @@ class Job(NamedTuple):
     project: str
     size: Size
     seconds: float
+    user: str = ""
 
     @property
     def limit(self) -> int:
@@ -58,6 +59,8 @@ class Cluster:
         self.holders: dict[str, Holder] = {}
         self.running: Counter[str] = Counter()  # GPUs by project
         self.usage: dict[str, float] = dict.fromkeys(DEMAND, 0.0)
+        self.held: Counter[Person] = Counter()  # GPUs by person
+        self.personal_usage: dict[Person, float] = {}
         self.started: dict[int, float] = {}
         self.events = [(job.arrival, number, "arrive") for number, job in enumerate(jobs)]
 
@@ -69,10 +72,12 @@ class Cluster:
         before, self.now = self.date, time
         weight, hours = 0.5 ** ((self.date - before) / HALF_LIFE), decayed_hours(before, None, self.date, HALF_LIFE)
         self.usage = {project: used * weight + self.running[project] * hours for project, used in self.usage.items()}
+        for person, gpus in self.held.items():
+            self.personal_usage[person] = self.personal_usage.get(person, 0) * weight + gpus * hours
 
     def request(self, number: int) -> Request:
         job = self.jobs[number]
-        return Request(str(number), job.project, self.shapes[job.size], self.date, job.limit)
+        return Request(str(number), job.project, self.shapes[job.size], self.date, job.limit, user=job.user)
 
     def handle(self, number: int, event: str) -> None:
         job, name = self.jobs[number], str(number)
@@ -80,6 +85,7 @@ class Cluster:
             self.waiting[name] = self.request(number)
         elif event == "end":
             self.running[job.project] -= job.size.gpus
+            self.held[job.project, job.user] -= job.size.gpus
             self.holders[name] = self.holders[name]._replace(ends=self.date, leaving=True)
             heapq.heappush(self.events, (self.now + RULES.cleaning_seconds, number, "cleaned"))
         else:
@@ -90,7 +96,7 @@ class Cluster:
         del self.waiting[name]
         assert fits(job.size, self.free[host]), f"host {host} is overbooked"
         self._add(host, job.size, -1)
-        self.holders[name] = Holder(name, host, _demand(job.size))
+        self.holders[name] = Holder(name, host, _demand(job.size), owner=(job.project, job.user))
         self.run(int(name))
 
     def _expect_end(self, number: int, delay: float = 0) -> None:
@@ -101,6 +107,7 @@ class Cluster:
         job = self.jobs[number]
         self._expect_end(number)
         self.running[job.project] += job.size.gpus
+        self.held[job.project, job.user] += job.size.gpus
         self.started[number] = self.now
         heapq.heappush(self.events, (self.now + job.seconds, number, "end"))
 
@@ -109,7 +116,7 @@ class Cluster:
         if not any(free[0] for free in self.free.values()):
             return
         holders, waiting = list(self.holders.values()), list(self.waiting.values())
-        decided = plan(State(self.date, self.hosts, holders, waiting, (), self.usage, RULES))
+        decided = plan(State(self.date, self.hosts, holders, waiting, (), self.usage, RULES, {}, self.personal_usage))
         for name in decided.protect:
             self.waiting[name] = self.waiting[name]._replace(protected=self.date)
         for start in decided.starts:

@@ -10,6 +10,9 @@ is strict first-come-first-served. Both run until the last request has started.
 
 With --returning, the same servers stop and start again, and a start on another host copies their disks
 (benchmarks/returning_servers.py). The baselines are staying on the host, and moves that take no time.
+
+With --sweep, one person queues many runs beside others' single requests (benchmarks/sweep.py). It gives each person's
+wait `before`, when only projects are ordered, and `after`, when their people are too.
 """
 
 from __future__ import annotations
@@ -25,7 +28,7 @@ from pathlib import Path
 from statistics import fmean
 from typing import Any
 
-from benchmarks import returning_servers
+from benchmarks import returning_servers, sweep
 from benchmarks.cluster import DAY, DEMAND, HOUR, LIMITS, LOAD, Cluster, Job, fits, summary
 from benchmarks.measure import report
 from benchmarks.workload import Size, Workload, generate, read_trace
@@ -113,17 +116,30 @@ def _shares(amounts: Counter[str]) -> dict[str, float]:
     return {project: round(100 * amounts[project] / amounts.total(), 1) for project in DEMAND}
 
 
+def _report_sweep(days: float, seed: int) -> None:
+    jobs = sweep.draw_jobs(days, seed)
+    waits = {"before": sweep.wait_hours(jobs, knows_people=False), "after": sweep.wait_hours(jobs, knows_people=True)}
+    report({"benchmark": "queue_policy", "workload": "sweep", "seed": seed, "wait_hours_by_person": waits})
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("folder", nargs="?", type=Path)
     parser.add_argument("--stride", type=int, default=100, help="use one in this many hosts")
     parser.add_argument("--days", type=float, default=28, help="how long requests arrive")
     parser.add_argument("--seeds", type=int, nargs="+", default=[1])
+    parser.add_argument("--sweep", action="store_true", help="run a sweep beside single requests")
     parser.add_argument("--returning", action="store_true", help="use servers that stop and return")
     parser.add_argument(
         "--rate", type=float, default=185, help="of a copy, in MB/s; benchmarks.joined_move measures it"
     )
     args = parser.parse_args()
+    if args.sweep:
+        if args.folder or args.returning:
+            parser.error("--sweep has its own workload: leave out FOLDER and --returning")
+        for seed in args.seeds:
+            _report_sweep(args.days, seed)
+        return
     workload = (read_trace(args.folder, "multigpu50") if args.folder else generate()).thinned(args.stride)
     workload = workload._replace(hosts=[_offered(host) for host in workload.hosts])
     durations = read_durations(args.folder) if args.folder else generated_durations()

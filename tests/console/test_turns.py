@@ -120,6 +120,19 @@ def test_a_member_waits_in_the_queue_cancels_one_request_and_the_other_starts(pa
     cloud.wait(second, "ACTIVE")
 
 
+def test_members_see_who_has_the_gpu_and_other_projects_see_counts(page, cloud):
+    boot_as(cloud, "member", "train", "patient")
+    boot_as(cloud, "outsider", "secret-request", "patient", status=None)
+    cloud.until(lambda: cloud.sql("SELECT 1 FROM builds WHERE state = 'waiting' AND step = 'wait'"), "it waits")
+    sign_in(page, cloud, "member", "queue")
+    holders = page.locator(".card", has_text="Who has the GPUs")
+    expect(holders.locator("td[data-label=Who]")).to_contain_text(["member", "Other projects"])
+    expect(holders.locator("td[data-label=Until]")).to_have_text(["No time limit", "Not known"])
+    expect(page.locator(".empty").first).to_contain_text("1 request of another project is waiting")
+    expect(page.locator("main")).not_to_contain_text("secret")
+    check_layout(page, "holders")
+
+
 def test_a_journey_shows_the_wait_and_continues_when_the_gpu_is_free(page, cloud):
     holder = boot_as(cloud, "outsider", "holder", "patient")
     server = boot_as(cloud, "member", "next", "patient", status=None)

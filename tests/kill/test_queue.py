@@ -33,6 +33,7 @@ RETURNING = {
     "start-allocated": KillPoint("select_move", SENT),
     "start-claimed": KillPoint("claim-again", Moment.CHANGED),
 }
+IS_WANTED = "SELECT 1 FROM wanted_servers w JOIN builds b ON b.id = w.operation_id WHERE b.state = 'waiting'"
 
 
 @pytest.fixture
@@ -89,3 +90,16 @@ def test_a_wait_that_times_out_fails_despite_a_kill(cloud, moment):
     [(server,)] = cloud.sql("SELECT uuid FROM instances WHERE display_name = 'brief'")
     assert "none became available" in cloud.wait(server, "ERROR")["fault"]["message"]
     check_agreement(cloud)
+
+
+def test_a_holder_is_told_once_despite_kills(cloud):
+    flavor, journals = cloud.flavor("regular", gpus(1) | WAIT), Journals(cloud)
+    holder = cloud.wait(cloud.boot(flavor), "ACTIVE")["id"]
+    cloud.execute_sql("UPDATE instances SET user_id = 'colleague'")
+    for _ in range(2):
+        run_with_kill(cloud, journals, PREEMPTING["parked"], lambda: cloud.boot(flavor, "waiting"))
+        cloud.until(lambda: cloud.sql(IS_WANTED), "the holder is wanted")
+        [waiting] = waiting_servers(cloud)
+        cloud.delete(waiting)
+        cloud.wait_gone(waiting)
+    assert cloud.sql("SELECT subject, user_id FROM notices WHERE kind = 'gpu_wanted'") == [(holder, "colleague")]

@@ -68,6 +68,13 @@ FAULTS = {
         "without a domain|although nothing is broken|does not run|the log has errors",  # a step has run twice
         seed=11,
     ),
+    "a_sweep_goes_before_all_colleagues": Fault(
+        "jetbridge/queueing/fair_share.py",
+        "key=lambda each: hours[each.server]",
+        "key=lambda each: each.submitted",
+        "starves",
+        seed=3,
+    ),
     "a_preemption_has_no_notice": Fault(
         "jetbridge/model/causes.py",
         "if cause is None or",

@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from tests.long.admin import Admin
 from tests.long.cloud import TeamCloud
 from tests.long.facts import Facts
+from tests.long.fairness import Fairness
 from tests.long.fleet import ADDED_CARD, FLAVORS
 from tests.long.oracle import Oracle
 from tests.system.usage import Usage
@@ -74,6 +75,7 @@ class Properties:
         self._disturbed = False
         self._seen_action, self._seen_failures, self._failed_cleanings = 0, set(), 0
         self._usage = Usage(cloud)
+        self._fairness = Fairness(cloud, counts)
         self._safe: set[str] = set()  # the reservations that were not at risk at the last check
         self._serving: set[str] = set()  # the hosts that were in service then
 
@@ -99,6 +101,7 @@ class Properties:
         self._insist(self._idle_devices, AFTER_A_REFUSAL if self._cloud.sql(_RETRYING) else REVIEWS, wait=False)
         self._insist(self._vain_preemptions, HAND_OVER, wait=False)
         self._check_reservations()
+        self._fairness.check(excused=self._something_failed())
         self._usage.check(excused=self._something_failed())
         failures = set(self._cloud.sql("SELECT id, kind, instance_uuid, reason FROM builds WHERE state = 'failed'"))
         if not self._something_failed():

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from tests.long.facts import Server
+from tests.long.fairness import heaviest_first
 from tests.long.fleet import ADMIN, HOSTS, PASSWORD
 from tests.long.scene import Scene, Situation
 from tests.long.volumes import VOLUMES
@@ -284,6 +286,34 @@ def a_copy_preempts_a_server_only_once(scene: Scene) -> None:
         before = scene.properties.preemptions()
         scene.must_run(scene.do(server, "start"), "it can preempt a server")
         assert scene.properties.preemptions() == before + 1, "one start needed several preemptions"
+
+
+# --- fair turns ---
+
+
+@situation()
+def an_endless_sweep_starves_no_colleague(scene: Scene) -> None:
+    sweeper, colleague = heaviest_first(scene.cloud, "ana", "ali")
+
+    def queued(user: str) -> Server:
+        server = scene.create(user, "generated", hints={"wait": "2d"})
+        scene.must_wait(server)
+        return server
+
+    with scene.only("h1"):
+        running = scene.take_all_gpus(sweeper, "generated")[0]
+        sweep = [queued(sweeper)]
+        for _ in range(2):
+            sweep.append(queued(sweeper))
+            single = queued(colleague)
+            scene.cloud.advance(hours=3)
+            scene.properties.check()
+            scene.do(running, "delete")
+            scene.properties.check()
+            scene.must_run(single, "its owner starves behind a colleague who has used more")
+            scene.do(single, "delete")
+            running = sweep.pop(0)
+            scene.must_run(running, "only the sweep waits")
 
 
 # --- offered actions ---

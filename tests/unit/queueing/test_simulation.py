@@ -1,6 +1,6 @@
 """The benchmark's simulation, on a small generated workload. It fails by itself if a host is overbooked."""
 
-from benchmarks import returning_servers
+from benchmarks import returning_servers, sweep
 from benchmarks.queue_policy import draw_jobs, first_come_first_served, generated_durations, jetbridge, simulate
 from benchmarks.workload import generate
 
@@ -20,3 +20,9 @@ def test_returning_servers_use_more_gpus_in_a_pool_than_on_their_own_hosts():
     )
     assert pool["running_while_requests_wait_pct"] > staying["running_while_requests_wait_pct"]
     assert (pool["moved_gib"] > 0, staying["moved_gib"]) == (True, 0)
+
+
+def test_colleagues_wait_less_than_one_turn_beside_a_sweep():
+    before, after = (sweep.wait_hours(sweep.draw_jobs(7, 1), knows_people=each) for each in (False, True))
+    for user in "amy", "bob":
+        assert after[user]["max"] < 8 < before[user]["mean"]
