@@ -23,6 +23,9 @@ from jetbridge.steps import stop_warnings
 LOCK = "notices"
 """Taken for notices whose subject has no row to lock."""
 
+REQUEUE = "requeue"
+"""The step that returns a preempted server to the queue, so that its turn goes on."""
+
 _CHANGE_THE_DEADLINE = ("extend_deadline", "set_time_limit")
 _ONE_STOP_WITHIN = timedelta(minutes=1)
 """``jetbridge stop`` may send a stop and then a release."""
@@ -33,16 +36,13 @@ def action_ended(conn: Connection, server: Server, operation: Operation, details
     workflow, now = WORKFLOWS[operation.kind], utcnow()
     if is_deleting(server) and not workflow.deletes:
         return
-    requeues = operation.step == "requeue"  # that step returns the server to the queue
     if details.action in causes.STARTS and _has_waited(conn, server, details):
         if details.error is None:
             _started(conn, server, details, now)
-        elif not details.cancelled and not requeues:
+        elif not details.cancelled and operation.step != REQUEUE:
             _did_not_start(conn, server, workflow, details, now)
     elif server.asker_id or details.resumed or details.context["user"] != server.user_id:
         _report(conn, servers.get(conn, server.uuid), details, now)
-    if server.asker_id and not requeues:
-        _end_turn_if_off(conn, servers.get(conn, server.uuid))
     if workflow.frees_devices:
         return
     if details.error is None and has_limit(server) and not (workflow.creates and _has_long_limit(server)):
@@ -73,18 +73,26 @@ def server_deleted(conn: Connection, server: Server, caller: RequestContext) -> 
 def state_observed(conn: Connection, before: Server, *, powered_off: bool) -> None:
     """Report the state in which a host has found a guest. A restored record differs without anything having happened."""
     server, now = servers.get(conn, before.uuid), utcnow()
+    if server.has_open_job and not causes.is_on(server):  # the job's notice follows
+        return
     news = causes.of_guest(before, server, powered_off=powered_off)
     if news and restore_holds.of_server(conn, server) is None:
         may_flap = before.paused_on_full_disk or server.paused_on_full_disk
         occasion = news.sentence.code, f"{now:%F %H}" if may_flap else now
         notices.add(conn, for_owner(server, news.kind, news.sentence.with_fields(at=now), now, *occasion))
-    _end_turn_if_off(conn, server)
+    end_turn_if_off(conn, server)
+
+
+def end_turn_if_off(conn: Connection, server: Server) -> None:
+    """Forget who asked for the server's turn, after its last notice."""
+    if server.asker_id and server.task_state is None and not (causes.is_on(server) or server.has_open_job):
+        servers.update(conn, server.uuid, asker_id=None)
 
 
 def not_requeued(conn: Connection, server: Server, request_id: str) -> None:
     """Tell the owner that a preempted server will not start again by itself."""
     notices.add(conn, for_owner(server, Kind.WAIT_FAILED, Sentence("failed.requeue"), utcnow(), request_id))
-    _end_turn_if_off(conn, server)
+    end_turn_if_off(conn, server)
 
 
 def wait_cancelled(conn: Connection, server: Server, operation: Operation, caller: RequestContext) -> None:
@@ -113,11 +121,6 @@ def _completes_stop(conn: Connection, server: Server, details: Details) -> bool:
     release, *earlier = actions.of_server(conn, server.uuid, limit=2)
     stops = (each for each in earlier if each.action == states.STOP.name and each.user_id == release.user_id)
     return any(each.finish_time and release.start_time - each.finish_time < _ONE_STOP_WITHIN for each in stops)
-
-
-def _end_turn_if_off(conn: Connection, server: Server) -> None:
-    if server.asker_id and server.task_state is None and not causes.is_on(server):
-        servers.update(conn, server.uuid, asker_id=None)
 
 
 def _has_waited(conn: Connection, server: Server, details: Details) -> bool:

@@ -232,6 +232,8 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
         actions.set_message(conn, uuid, request_id, note)
     if not jobs.action_ended(conn, server, operation):
         notice_events.action_ended(conn, server, operation, details)
+    if server.asker_id and operation.step != notice_events.REQUEUE:
+        notice_events.end_turn_if_off(conn, servers.get(conn, uuid))
 
 
 def _error_note(workflow: Workflow, details: Details) -> str | None:

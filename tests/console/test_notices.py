@@ -3,6 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.console.steps import boot_as, button, check_layout, link, row, sign_in
+from tests.system.moves import force_down
 from tests.system.queues import gpus, limit
 
 NAME = "<b>mine</b>"
@@ -28,3 +29,19 @@ def test_a_member_follows_a_warning_to_the_server_dismisses_it_and_finds_it_in_t
     expect(page.locator("main")).not_to_contain_text("theirs")
     check_layout(page, "notices")
     cloud.client.delete("/flavors/brief").raise_for_status()  # it would be the default of later tests' forms
+
+
+def test_a_member_sees_that_the_host_of_a_running_server_is_down(page, cloud):
+    cloud.flavor("stranded", gpus(1), id="stranded")
+    host = cloud.show(boot_as(cloud, "member", "mine", "stranded"))["OS-EXT-SRV-ATTR:host"]
+    cloud.client.delete("/flavors/stranded").raise_for_status()
+    force_down(cloud, host)
+    try:
+        sign_in(page, cloud, "member", "servers")
+        expect(row(page, "mine")).to_contain_text("Host down")
+        link(row(page, "mine"), "mine").click()
+        expect(page.locator("main")).to_contain_text("The server's host is down. Ask an administrator.")
+        expect(page.locator("main")).to_contain_text("Host down")
+    finally:
+        force_down(cloud, host, False)
+    expect(page.locator("main")).not_to_contain_text("Host down")

@@ -5,12 +5,11 @@ from contextlib import suppress
 import httpx
 import pytest
 
-from jetbridge.service.allinone import AllInOne
 from jetbridge.steps.observer import Moment
 from tests.servers.mail import MailServer
 from tests.system.child import KillableCloud, KillPoint
 from tests.system.cloud import fleet, gpu, host
-from tests.system.sending import SHORT_TURN, Sending
+from tests.system.sending import SHORT_TURN, Sending, stop_polling
 from tests.system.teams import with_users
 
 
@@ -29,11 +28,6 @@ def site(tmp_path, mail):
     site.add_mail(mail, "ana")
     yield site
     cloud.stop()
-
-
-def stop_polling(service: AllInOne):
-    """Make sure that the kill comes before the outbox's next pass."""
-    service.ticker.remove("outbox")
 
 
 def restart(site):

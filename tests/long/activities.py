@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
+from tests.long.fleet import ADMIN, MEMBERS
 from tests.long.idleness import report
 from tests.long.scene import Scene
 from tests.system.loads import BUSY, state_line
@@ -41,6 +42,45 @@ def guests_report_their_gpus(scene: Scene) -> None:
             shown = scene.cloud.get(f"/jetbridge/v1/servers/{server.uuid}", server.owner)["server"]["gpu_state"]
             assert [each["code"] for each in shown["gpus"]] == [GPU_STATES[text]], f"{server} sent {text}: {shown}"
             scene.counts["GPU reports checked"] += 1
+
+
+@activity(2)
+def a_member_reads_every_list(scene: Scene) -> None:
+    """``privacy.py`` checks the responses, with and without the admin's choice to show names."""
+    user = scene.random.choice(MEMBERS)
+    scene.request(ADMIN, "PATCH", "/jetbridge/v1/choices", {"names": scene.random.random() < 0.3})
+    for path, methods in scene.cloud.get("/openapi.json")["paths"].items():
+        if "get" in methods and path.startswith("/jetbridge/") and "{" not in path and "/client" not in path:
+            scene.cloud.send(user, "GET", path)
+    scene.cloud.send(user, "GET", "/jetbridge/v1/notices?project=true")
+    scene.request(ADMIN, "PATCH", "/jetbridge/v1/choices", {"names": False})
+
+
+@activity(1)
+def people_learn_that_a_host_is_down(scene: Scene) -> None:
+    """Within a few minutes, each running server's owner has one notice, and sees it in the list."""
+    facts = scene.facts()
+    running = [each for each in facts.servers.values() if each.vm_state == "active" and not each.task_state]
+    if not running:
+        return
+    host = scene.random.choice(running).host
+    scene.properties.disturb()
+    scene.admin.set_service(host, forced_down=True)
+    for _ in range(3):
+        scene.cloud.advance(seconds=61)
+        after = scene.facts()
+    for server in (each for each in running if each.host == host and after.servers.get(each.uuid) == each):
+        shown = scene.cloud.get(f"/jetbridge/v1/servers/{server.uuid}", server.owner)["server"]
+        assert "host is down" in shown["sentence"]["text"], f"the host of {shown} is down"
+        told = scene.cloud.get(
+            "/jetbridge/v1/notices?current=true", shown["user"] if shown["user"] in MEMBERS else server.owner
+        )
+        texts = [each["sentence"]["text"] for each in told["notices"] if each["server_id"] == server.uuid]
+        assert sum("host is down" in text for text in texts) == 1, f"the owner of {server} is told {texts}"
+        scene.counts["notices: host down"] += 1
+    if facts.hosts[host].up:
+        scene.admin.set_service(host, forced_down=False)
+        scene.cloud.advance(seconds=61)
 
 
 @activity(1)

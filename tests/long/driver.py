@@ -22,6 +22,7 @@ from tests.long.idleness import laze
 from tests.long.members import Members
 from tests.long.networks import NetworkUser
 from tests.long.notices import Notices
+from tests.long.privacy import Privacy
 from tests.long.properties import Properties
 from tests.long.reservations import Reservations
 from tests.long.scene import Scene
@@ -64,6 +65,7 @@ class Driver:
         self.members = Members(cloud, self.admin, self.properties, self._markers, self.volumes, self.counts)
         self._reservations = Reservations(cloud, self.admin, self.members, self.properties, self.counts)
         self._notices = Notices(cloud, self.counts)
+        self._privacy = Privacy(cloud, self.counts)
         self._sentences = Sentences(cloud, self.counts)
         self._hurry = self._unmarked = self._lines_checked = 0
         self._had_dead_host = False
@@ -77,6 +79,7 @@ class Driver:
 
     def do(self, operation: op.Operation) -> None:
         """Apply the operation. Raise AssertionError if an invariant or a property is violated."""
+        self._privacy.listen()
         try:
             self._do(operation)
             self._check()

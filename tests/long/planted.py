@@ -75,6 +75,16 @@ FAULTS = {
         "starves",
         seed=3,
     ),
+    "a_delete_has_no_notice": Fault(
+        "jetbridge/compute/operations/delete.py",
+        "notice_events.server_deleted(conn, server, context)",
+        "pass",
+        "is not told that the guest",
+        seed=3,
+    ),
+    "a_notice_names_a_person_of_another_project": Fault(
+        "jetbridge/model/causes.py", "not (across_projects or", "not (True or", "learns of", seed=3
+    ),
     "a_preemption_has_no_notice": Fault(
         "jetbridge/model/causes.py",
         "if cause is None or",

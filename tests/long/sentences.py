@@ -7,8 +7,8 @@ from collections import Counter
 
 import httpx
 
-from tests.long.cloud import TeamCloud, project_of
-from tests.long.fleet import HOSTS, MEMBERS, PROJECTS
+from tests.long.cloud import TeamCloud
+from tests.long.fleet import MEMBERS
 from tests.plain_words import jargon
 
 LIST_EVERY = 3
@@ -78,7 +78,6 @@ class Sentences:
                 assert code in (FORCED[by], "unavailable.host_down"), f"a stop by {by} says {sentence}: {server}"
         if sentence:
             self._check_words(sentence, "server")
-            self._check_privacy(user, sentence)
             self._check_advice(user, server, sentence)
 
     def _check_advice(self, user: str, server: dict, sentence: dict) -> None:
@@ -88,13 +87,6 @@ class Sentences:
         offers = self._cloud.get(f"/jetbridge/v1/servers/{server['id']}/allowed-actions", user)
         if action in offers["withheld"] and action not in offers["lacking_resources"]:
             raise AssertionError(f"the advice of {sentence} cannot be followed: {offers['withheld'][action]}")
-
-    def _check_privacy(self, user: str, sentence: dict) -> None:
-        query = "SELECT display_name FROM instances WHERE project_id != :project"
-        hidden = {name for (name,) in self._cloud.sql(query, project=project_of(user))} | set(HOSTS)
-        hidden |= set(PROJECTS.values()) - {PROJECTS[user], "admin"}
-        told = hidden & set(re.findall(r"[\w-]+", sentence["text"]))
-        assert not told, f"{user} learns of {told}: {sentence}"
 
     def _check_response(self, response: httpx.Response) -> None:
         path = response.request.url.path

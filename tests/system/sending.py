@@ -8,6 +8,11 @@ SHORT_TURN = gpus(1) | RELEASE | limit("4m") | {"jetbridge:time_limit_max": "1d"
 """Its warning comes at the start."""
 
 
+def stop_polling(service):
+    """Make sure that a kill comes before the outbox's next pass."""
+    service.ticker.remove("outbox")
+
+
 def address_of(user):
     return f"{user}@example.org"
 
