@@ -5,8 +5,6 @@ from __future__ import annotations
 from contextlib import closing, suppress
 from pathlib import Path
 
-import psutil
-
 from jetbridge.config.loader import load_settings
 from jetbridge.db import ssh_sessions
 from jetbridge.db.clock import utcnow
@@ -20,11 +18,13 @@ from jetbridge.reasons import counted
 from jetbridge.service import operator_files
 from jetbridge.service.statedir import StateDir
 
+_ESTABLISHED = "01"
+
 
 def restart_effect(root: Path) -> str:
     """Return a sentence without its full stop. A count that cannot be read must not prevent an upgrade."""
     sessions, bound = None, ""
-    with suppress(JetbridgeError, OSError, psutil.Error):
+    with suppress(JetbridgeError, OSError):
         if machine.joined_state(root):
             agent = machine.main_process(HOST_UNIT)
             sessions = connections_of(agent, SSH_PORT) if agent else 0
@@ -41,8 +41,17 @@ def restart_effect(root: Path) -> str:
 
 def connections_of(pid: int, port: int) -> int:
     """Count a process's connections to a port. A joined host has no database, but its agent connects to the guests."""
-    established = (each for each in psutil.net_connections("tcp") if each.status == psutil.CONN_ESTABLISHED)
-    return sum(1 for each in established if each.pid == pid and each.raddr and each.raddr.port == port)
+    process, open_files = Path(f"/proc/{pid}"), set()
+    for descriptor in (process / "fd").iterdir():
+        with suppress(FileNotFoundError):
+            open_files.add(str(descriptor.readlink()))
+    count = 0
+    for line in (process / "net/tcp").read_text(encoding="ascii").splitlines()[1:]:
+        fields = line.split()
+        remote, state, inode = fields[2], fields[3], fields[9]
+        if remote.endswith(f":{port:04X}") and state == _ESTABLISHED and f"socket:[{inode}]" in open_files:
+            count += 1
+    return count
 
 
 def _shared_database(root: Path) -> str | None:
