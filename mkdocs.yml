@@ -30,6 +30,7 @@ nav:
       - how-to/serial-and-vnc.md
       - how-to/resize-and-move.md
       - how-to/repair-a-server.md
+      - how-to/share-a-project.md
   - Data:
       - how-to/volumes.md
       - how-to/shares.md

@@ -59,6 +59,7 @@ PANELS = (
             "logout": "member.account:logout",
             "usage": "member.usage:usage",
             "load": "member.server_load:load",
+            "give": "member.give:give",
             "release": "member.start_stop:release",
             "unshelve": "member.start_stop:unshelve",
             "unrescue": "member.rescue_and_rekey:unrescue",

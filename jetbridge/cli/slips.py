@@ -17,6 +17,7 @@ _ADVICE = {
     "create new run": "`jetbridge launch NAME` creates a server",
     "shutdown poweroff halt down kill pause suspend": "`jetbridge stop NAME` stops a server, and keeps its files",
     "resume boot wake": "`jetbridge start NAME` starts a stopped server",
+    "chown transfer": "`jetbridge give NAME USER` gives a server to another member",
     "restart reboot": "`jetbridge ssh NAME -- sudo reboot` restarts a server, which keeps its GPU",
     "connect shell exec attach": "`jetbridge ssh NAME` opens a shell in a server",
     "cp scp sftp rsync copy upload download code ssh-config config-ssh": "After `jetbridge ssh --setup`, scp, rsync and editors reach NAME.jetbridge",

@@ -121,7 +121,12 @@ def reclaim_devices(host: AgentHost, guests: Collection[DomainInfo]) -> None:
 def _record_noted_changes(host: AgentHost, view: HostView, server_uuids: Collection[str]) -> None:
     for server in (each for uuid, each in view.servers.items() if uuid in server_uuids):
         note = lost_disks.trusted_note(host, server) if uses_folder(host, server.uuid, server.folder) else None
-        if note and (names := host.database.write(partial(noted_changes.record, server_uuid=server.uuid, note=note))):
+        if note is None or server.compute_node_id is None:
+            continue
+        record = partial(
+            noted_changes.record, compute_node_id=server.compute_node_id, server_uuid=server.uuid, note=note
+        )
+        if names := host.database.write(record):
             text = "Server %s was changed after the backup. This is recorded again: %s"
             logger.warning(text, server.uuid, ", ".join(names), extra=log_fields(None, server.uuid))
 

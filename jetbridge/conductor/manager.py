@@ -14,6 +14,7 @@ from jetbridge.conductor.operations.drain import move_servers
 from jetbridge.conductor.operations.find_host import FindHostSteps
 from jetbridge.conductor.operations.move import MoveSteps
 from jetbridge.conductor.operations.move_and_start import MoveAndStartSteps, wake_copies
+from jetbridge.conductor.operations.owner import report_owner
 from jetbridge.conductor.operations.turns import update_allocation
 from jetbridge.conductor.operations.volumes import Later, VolumeSteps
 from jetbridge.config.settings import Settings
@@ -84,6 +85,7 @@ class Conductor:
             "release": move.release,
             "finish": move.finish,
             "drop-image": move.drop_image,
+            "report-owner": partial(report_owner, self.placement),
             "update-allocation": partial(update_allocation, self.placement),
             "find-host": search.find_host,
             "reschedule": search.reschedule,

@@ -98,6 +98,14 @@ class History:
             conn.execute(_START, started)
 
 
+def pass_on(conn: Connection, server_uuid: str, user_id: str, now: datetime) -> None:
+    """End a server's holdings, and continue them as another user's."""
+    query = device_holdings.select().where(_h.instance_uuid == server_uuid, _h.ended_at.is_(None)).order_by(_h.id)
+    for row in map(dict, conn.execute(query).mappings().all()):
+        conn.execute(_END, {"row_id": row.pop("id"), "ended_at": now})
+        conn.execute(_START, {**row, "user_id": user_id, "started_at": now})
+
+
 def last_accelerator_holders(conn: Connection, host: str) -> dict[str, str]:
     """Return, by address or mdev UUID, the last holder of each free accelerator function, if it still has a claim there.
 

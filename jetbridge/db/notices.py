@@ -34,6 +34,12 @@ def add(conn: Connection, notice: Notice) -> None:
         conn.execute(notices.insert(), row)
 
 
+def pass_on(conn: Connection, server_uuid: str, user_id: str) -> None:
+    """Address the notices of a server's lasting states to its new owner. They would not be recorded again."""
+    lasting = _n.subject == server_uuid, _n.kind.in_([each.value for each in LASTING])
+    conn.execute(notices.update().where(*lasting).values(user_id=user_id, dismissed=False))
+
+
 def recorded(conn: Connection, events: Collection[str]) -> set[str]:
     """Return those of the events that have a notice."""
     queries = (sa.select(_n.event).where(_n.event.in_(batch)) for batch in batches(list(events)))

@@ -51,6 +51,7 @@ _x = instance_extra.c
 class Changes(TypedDict, total=False):
     """The fields that ``update`` accepts."""
 
+    user_id: str
     display_name: str
     display_description: str | None
     hostname: str | None

@@ -187,7 +187,7 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[Refusa
     if action.runs_job:
         yield from _job_objections(facts, caller)
     yield from _state_objections(action, facts)
-    if server.has_open_job and action.transition in _OUTLAST_A_JOB:
+    if server.has_open_job and action.transition in (*_OUTLAST_A_JOB, states.GIVE):
         yield _has_job(server)
     yield from _guest_objections(action, facts)
     yield from _eviction_objections(needs.overdue, facts, caller)

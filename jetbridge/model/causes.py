@@ -122,6 +122,8 @@ def _of_person(server: Server, details: Details) -> News | None:
         return News(Kind.STOPPED, Sentence.of("stopped.by_failure", action=action)) if is_lost else None
     if action in _HARMLESS or (is_drain and not details.was_on):
         return None
+    if action == states.GIVE.name:
+        return None  # the request has told both owners
     if action in STOPS:
         return News(Kind.STOPPED, _stop(server, details))
     sentence = Sentence.of("changed.server", action=action, maintenance=is_drain)

@@ -22,6 +22,7 @@ class Kind(enum.StrEnum):
     JOB_ENDED = "job_ended"
     RESTARTED = "restarted"
     CHANGED = "changed"
+    GIVEN = "given"
     DELETED = "deleted"
     UNREACHABLE = "unreachable"
     REACHABLE = "reachable"
@@ -53,6 +54,7 @@ OF_SERVERS = (
     Kind.GPU_WANTED,
     Kind.RESTARTED,
     Kind.CHANGED,
+    Kind.GIVEN,
     Kind.DELETED,
     Kind.UNREACHABLE,
     Kind.REACHABLE,
@@ -100,6 +102,7 @@ _TITLES = {
     Kind.JOB_ENDED: "The job of server {} has ended",
     Kind.RESTARTED: "Server {} was restarted",
     Kind.CHANGED: "Server {} was changed",
+    Kind.GIVEN: "Server {} has a new owner",
     Kind.DELETED: "Server {} was deleted",
     Kind.UNREACHABLE: "The host of server {} is down",
     Kind.REACHABLE: "The host of server {} is back",

@@ -16,7 +16,7 @@ from jetbridge.model.server import Server
 REFUSED = (
     *(states.START, states.SOFT_REBOOT, states.HARD_REBOOT, states.RESCUE, states.UNSHELVE, states.DELETE),
     *(states.RESIZE, states.MIGRATE, states.EVACUATE, states.REBUILD, states.SHELVE),
-    *(states.CHANGE_FIRMWARE, states.CHANGE_CD, states.CHANGE_SHARES),  # these overwrite the server's note
+    *(states.CHANGE_FIRMWARE, states.CHANGE_CD, states.CHANGE_SHARES, states.GIVE),  # these overwrite the server's note
 )
 """The transitions that a hold refuses. An adoption needs the others."""
 

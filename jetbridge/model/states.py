@@ -85,6 +85,7 @@ CHANGE_FIRMWARE = Transition("upgradeHardware", STOP_AND_RELEASE.vm_states, None
 GROW_DISK = Transition("growDisk", (*ATTACH_VOLUME.vm_states, VmState.ERROR), None)
 CHANGE_CD = Transition("changeCd", GROW_DISK.vm_states, None)
 CHANGE_SHARES = Transition("changeShares", GROW_DISK.vm_states, None)
+GIVE = Transition("give", (*GROW_DISK.vm_states, VmState.RESCUED), None)
 # A power task on a dead host never ends.
 _POWER_TASKS = tuple(each.task for each in (START, STOP, SOFT_REBOOT, HARD_REBOOT, PAUSE, UNPAUSE))
 EVACUATE = Transition("evacuate", _ON_A_HOST, TaskState.REBUILDING, (None, *_POWER_TASKS))

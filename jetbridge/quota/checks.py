@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 
 from jetbridge.db import quota_usage, quotas
 from jetbridge.db.connection import Connection, is_writer
+from jetbridge.errors import OverQuota
 from jetbridge.model.context import RequestContext
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
@@ -25,6 +26,7 @@ from jetbridge.quota.resources import (
     devices_of,
     is_device_class,
     max_fitting_count,
+    refusal,
     require,
 )
 from jetbridge.quota.usage import project_usage
@@ -74,6 +76,15 @@ class Quotas:
         require(headroom.allowances, per_server, min_count)
         fitting = max_fitting_count(headroom.allowances, per_server)
         return max_count if fitting is None else min(fitting, max_count)
+
+    def admit_owner(self, conn: Connection, server: Server, user_id: str, user_name: str) -> None:
+        """Check the limits of a server's new owner. The project's use stays the same."""
+        headroom = self.headroom(conn, server.project_id, user_id)
+        own = [each for each in headroom.allowances if each.owner == "user"]
+        if error := refusal(own, headroom.servers.get(server.uuid, Counter())):
+            limits = error.facts["limits"]
+            message = f"The server exceeds the quota of {user_name} for {limits}. An administrator can raise it."
+            raise OverQuota(message, limits=limits)
 
     def reserve(self, conn: Connection, server: Server, spec: RequestSpec, request_id: str) -> None:
         """Reserve the increase for a resize or unshelve to ``spec``, until the request's instance action ends."""

@@ -47,6 +47,9 @@ _FOR_OWNERS = {
         _WHO + " [{action:deed}|changed the server][ to {new_name}| to {state}][ for maintenance{maintenance:if}]"
         "[ at {at:time}][, which restarted it{restarted:if}][. It may run until {until:time}]"
     ),
+    "changed.owner": Words(
+        _WHO + " gave the server to {owner}[ at {at:time}]. It keeps its SSH keys, and `jetbridge rekey` adds a new one"
+    ),
     "changed.reservation": Words(
         _WHO + " [cancelled{cancelled:if}|changed] the server's reservation, so its reserved time ends at {end:time}"
     ),

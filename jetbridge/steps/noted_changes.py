@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from jetbridge.db import request_specs, servers
+from jetbridge.db import compute_nodes, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.model.disk import ServerNote
 from jetbridge.model.firmware import recorded
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.share import SHARE_HINT, requested_shares
-from jetbridge.steps import firmware
+from jetbridge.steps import firmware, owners
 from jetbridge.steps.shares import provide_config_drive
 
 
@@ -22,8 +22,9 @@ def with_shares(spec: RequestSpec, noted: RequestSpec) -> RequestSpec:
     return replace(spec, hints={**spec.hints, SHARE_HINT: names}, added_shares=added)
 
 
-def record(conn: Connection, server_uuid: str, note: ServerNote) -> list[str]:
+def record(conn: Connection, compute_node_id: int, server_uuid: str, note: ServerNote) -> list[str]:
     """Give a server that still has its recorded disk the noted settings. Return the names of those that differed."""
+    compute_nodes.lock(conn, compute_node_id)
     server, noted = servers.get(conn, server_uuid), request_specs.from_json(note.spec)
     before = request_specs.get(conn, server_uuid)
     spec, changed = replace(with_shares(before, noted), cds=noted.cds), []
@@ -40,4 +41,7 @@ def record(conn: Connection, server_uuid: str, note: ServerNote) -> list[str]:
     if note.hardware_version > server.hardware_version:  # an upgrade is noted only at the next start
         servers.update(conn, server_uuid, hardware_version=note.hardware_version)
         changed.append("hardware version")
+    if note.user_id != server.user_id and note.project_id == server.project_id:
+        owners.change(conn, server, note.user_id)
+        changed.append("owner")
     return changed

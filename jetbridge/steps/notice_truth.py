@@ -66,7 +66,7 @@ def _topic(notice: Notice) -> str | None:
     """Of a subject's notices with one topic, only the newest is current. None is whether the server runs."""
     if notice.kind is Kind.CHANGED:
         return str(notice.fields.get("action", notice.code))
-    return notice.code if notice.kind in (*LASTING, Kind.REACHABLE) else None
+    return notice.code if notice.kind in (*LASTING, Kind.GIVEN, Kind.REACHABLE) else None
 
 
 def _is_fresh(notice: Notice, now: datetime) -> bool:
@@ -108,6 +108,8 @@ def _of_servers(conn: Connection, found: Sequence[Notice], now: datetime) -> lis
 def _describes(conn: Connection, notice: Notice, server: Server, now: datetime) -> bool:
     """Return whether the server still has the state and the end of turn that the notice reports."""
     runs = server.host is not None and server.power_state is PowerState.RUNNING and server.vm_state is not VmState.ERROR
+    if notice.kind is Kind.GIVEN:
+        return notice.user_id == server.user_id
     if notice.kind is Kind.STOPPED:
         return not runs
     if notice.kind is Kind.STARTED and not runs:

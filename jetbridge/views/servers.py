@@ -113,6 +113,19 @@ class ServerResult(TypedDict):
     server: ServerDetail
 
 
+class OwnerView(TypedDict):
+    id: str
+    name: str
+
+
+class OwnerResult(TypedDict):
+    owner: OwnerView
+
+
+class OwnerList(TypedDict):
+    users: list[OwnerView]
+
+
 class ServerXml(TypedDict):
     server: str
     host: str

@@ -173,6 +173,19 @@ def change_shares(cloud, interrupted):
     assert_runs(guest)
 
 
+@case("give", "report-owner", "write-note")
+def give(cloud, interrupted):
+    guest = Guest.boot(cloud, GPU)
+    admin = cloud.show(guest.id)["user_id"]
+    for table in ("instances", "device_holdings"):  # this cloud has only one user
+        cloud.execute_sql(f"UPDATE {table} SET user_id = 'former'")
+    with interrupted():
+        cloud.client.put(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/owner", json={"user": "admin"})
+    assert_runs(guest)
+    assert cloud.show(guest.id)["user_id"] == admin
+    assert cloud.sql("SELECT user_id FROM device_holdings ORDER BY id") == [("former",), (admin,)]
+
+
 def add_nic(guest):
     body = {"interfaceAttachment": {"net_id": network_id("default")}}
     return guest.cloud.client.post(f"/servers/{guest.id}/os-interface", json=body)

@@ -35,7 +35,7 @@ WEIGHTS = {
         5: "resize change-flavor",
         3: "start-without-gpus cancel rescue",
         1.5: "shelve pause hard-reboot delete",
-        2: "grow-disk change-cd change-shares",
+        2: "grow-disk change-cd change-shares give",
         1: "reboot rebuild replace-devices upgrade-hardware",
         0.5: "rekey change-password snapshot export reset-state force-delete",
     }.items()
@@ -328,6 +328,10 @@ class Members:
                 if any(each["image"] for each in drives):
                     return "DELETE", f"{ours}/cds", None
                 return "POST", f"{ours}/cds", {"image": self._admin.cd_image()}
+            case "give":
+                members = [user for user, project in PROJECTS.items() if project == PROJECTS[server.owner]]
+                present = self._cloud.send(ADMIN, "GET", ours).json().get("server", {}).get("user")
+                return "PUT", f"{ours}/owner", {"user": min(members, key=lambda user: user == present)}
             case "change-shares":
                 has_share = self._cloud.send(ADMIN, "GET", f"{ours}/shares").json().get("shares")
                 return "DELETE" if has_share else "PUT", f"{ours}/shares/data", None

@@ -47,6 +47,10 @@ class Teams:
         assert response.status_code == 202, response.text
         return self.cloud.wait(response.json()["server"]["id"], "ACTIVE", "ERROR")
 
+    def fault(self, uuid, user="ana"):
+        """Return a server's fault, with the advice that this user gets."""
+        return self.ok("GET", f"/servers/{uuid}", user=user)["server"]["fault"]["message"]
+
     def servers(self):
         listed = self.ok("GET", "/servers?all_tenants=1")["servers"]
         return [self.cloud.wait(server["id"], "ACTIVE", "ERROR") for server in listed]

@@ -108,6 +108,7 @@ def test_a_server_on_a_host_that_is_down_can_only_be_deleted(queue):
         "shelve",
         "change-cd",
         "change-shares",
+        "give",
         *COPIES,
         *LOGINS,
         *DELETES,

@@ -118,7 +118,7 @@ def test_stopping_a_server_is_not_advised_if_its_gpu_would_go_to_the_queue(machi
 
 def test_nothing_is_advised_for_a_flavor_that_fits_no_host(machine):
     holder = machine.run(machine.generated)
-    fault = machine.boot(machine.flavor(gpus(2)))["fault"]["message"]
+    fault = machine.fault(machine.boot(machine.flavor(gpus(2)))["id"])
     assert holder not in fault
     assert "--hint" not in fault
 
@@ -126,14 +126,14 @@ def test_nothing_is_advised_for_a_flavor_that_fits_no_host(machine):
 def test_no_server_is_advised_once_the_request_would_fit_anyway(machine):
     large, small = machine.run(machine.flavor({}, ram=28 * 1024)), machine.run(machine.flavor({}))
     failed = machine.boot(machine.generated)["id"]
-    assert small not in machine.cloud.show(failed)["fault"]["message"]
+    assert small not in machine.fault(failed)
     machine.remove(large)
-    assert small not in machine.cloud.show(failed)["fault"]["message"]
+    assert small not in machine.fault(failed)
 
 
 def test_a_server_is_named_without_a_command_if_its_release_alone_does_not_help(machine):
     holders = [machine.run(machine.flavor({}, ram=28 * 1024)) for _ in range(2)]
-    fault = machine.boot(machine.generated)["fault"]["message"]
+    fault = machine.fault(machine.boot(machine.generated)["id"])
     assert "Server s is using such resources." in fault
     assert [each for each in holders if each in fault] == []
 

@@ -160,7 +160,16 @@ def test_a_released_server_is_rescued_without_a_gpu_while_others_have_them_all(c
 def test_other_actions_are_refused_until_the_rescue_ends(cloud):
     guest, root = rescued(cloud)
     offered = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/allowed-actions").json()["actions"]
-    assert set(offered) == {"unrescue", "stop", "rekey", "change-password", "reset-state", "delete", "force-delete"}
+    assert set(offered) == {
+        "unrescue",
+        "stop",
+        "give",
+        "rekey",
+        "change-password",
+        "reset-state",
+        "delete",
+        "force-delete",
+    }
     status, message = refusal(guest, "createImage", {"name": "s"})
     assert status == 409
     assert f"jetbridge unrescue {guest.id}" in message

@@ -16,7 +16,7 @@ def lab(team):  # noqa: F811
 
 
 def advice(lab, flavor, user="ana"):
-    return lab.boot(flavor, user)["fault"]["message"]
+    return lab.fault(lab.boot(flavor, user)["id"], user)
 
 
 def test_a_refusal_says_why_the_server_did_not_enter_its_projects_reservation(lab):

@@ -37,6 +37,7 @@ CHANGING = [
     "devices replace {}",
     "disks recover instance-0000002a --server {}",
     "export {} saved.tar",
+    "give {} ali",
     "grow-disk {} +1",
     "load {} --postpone 1h",
     "queue --cancel {}",

@@ -214,6 +214,8 @@ def remove(
 ) -> None:
     """Remove a user. The user's tokens, consoles and tunnels end; servers, volumes, images and key pairs are kept.
 
+    `jetbridge give` passes a server on to another member.
+
     [bold]Examples[/bold]
 
       jetbridge user remove alice

@@ -7,7 +7,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import ExitStack, contextmanager, redirect_stdout, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 from itertools import chain
 from pathlib import Path
@@ -49,6 +49,7 @@ def export(
     force: Annotated[bool, typer.Option("--force", help="Replace FILE once the new export is complete.")] = False,
     libvirt: Libvirt = False,
     as_json: Json = False,
+    yes: own_servers.Yes = False,
 ) -> None:
     """Save a server's disks, UEFI variables, TPM state and description in one file.
 
@@ -72,7 +73,7 @@ def export(
         if libvirt:
             size, chunks = stack.enter_context(_export_libvirt_guest(server))
         else:
-            size, chunks = stack.enter_context(_download_export(service.connect(), server, volumes))
+            size, chunks = stack.enter_context(_download_export(service.connect(), server, volumes, yes))
         reader = archive.Reader(_tee(with_progress("Exporting", size, chunks), target))
         reader.verify()
     manifest = reader.manifest
@@ -174,12 +175,9 @@ def send_import(
 
 
 @contextmanager
-def _download_export(
-    client: Client, server: str, volumes: bool, yes: own_servers.Yes = False
-) -> Iterator[tuple[int, Iterator[bytes]]]:
+def _download_export(client: Client, server: str, volumes: bool, yes: bool) -> Iterator[tuple[int, Iterator[bytes]]]:
     """Yield the size and data of a server's export. At the end, wait until the server accepts other actions."""
-    with redirect_stdout(sys.stderr):  # standard output may be the archive, and a question must not write to it
-        shown = own_servers.find(client, server, own_servers.Others.CHANGE, yes=yes)
+    shown = own_servers.find(client, server, own_servers.Others.CHANGE, yes=yes)
     uuid = shown["id"]
     if shown["vm_state"] in _WITHOUT_OPERATION or shown["task_state"] == "powering-on":
         client.seconds = _COPY_SECONDS

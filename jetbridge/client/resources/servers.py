@@ -21,6 +21,8 @@ if TYPE_CHECKING:
     from jetbridge.views.load import LoadHistory, ServerLoad
     from jetbridge.views.servers import (
         CdList,
+        OwnerResult,
+        OwnerView,
         RootDiskGrowth,
         RootDiskResult,
         RootDiskView,
@@ -126,6 +128,11 @@ class Servers(Resource):
         return result
 
     # Drives
+
+    def give(self, uuid: str, user: str) -> OwnerView:
+        """Give a server to a member of its project, by name or ID."""
+        result: OwnerResult = self._session.send("PUT", f"{_path(uuid)}/owner", {}, {"user": user})
+        return result["owner"]
 
     def root_disk(self, uuid: str) -> RootDiskView:
         result: RootDiskResult = self._session.get(f"{_path(uuid)}/root-disk")

@@ -13,7 +13,7 @@ from jetbridge.model import needs, states
 from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.needs import Host, Needs, Overdue, Overlap
 from jetbridge.model.server import Footprint, Server
-from jetbridge.model.workflow.changes import CHANGE_CD, CHANGE_FIRMWARE, CHANGE_FLAVOR, CHANGE_SHARES, GROW_DISK
+from jetbridge.model.workflow.changes import CHANGE_CD, CHANGE_FIRMWARE, CHANGE_FLAVOR, CHANGE_SHARES, GIVE, GROW_DISK
 from jetbridge.model.workflow.common import AT_ANY_TIME, SERVERS_RULE
 from jetbridge.model.workflow.declaration import Workflow
 from jetbridge.model.workflow.lifecycle import POWER
@@ -139,6 +139,7 @@ ACTIONS: Mapping[str, Action] = {
     GROW_DISK: _offer(_starts(GROW_DISK)),
     CHANGE_CD: _offer(_starts(CHANGE_CD)),
     CHANGE_SHARES: _offer(_starts(CHANGE_SHARES)),
+    GIVE: _offer(_starts(GIVE)),
     "resize": _offer(_starts("resize"), "resize"),
     "migrate": _offer(_starts("migration"), "migrate"),
     "confirm": _offer(_CONFIRM, "confirmResize"),

@@ -25,6 +25,7 @@ from jetbridge.model.workflow.declaration import END, Takes, Workflow, WorkflowS
 EXTEND_VOLUME = "extend-volume"
 CHANGE_FLAVOR = "change-flavor"
 CHANGE_FIRMWARE = "change-firmware"
+GIVE = "give"
 GROW_DISK, CHANGE_CD, CHANGE_SHARES = "grow-disk", "change-cd", "change-shares"
 
 _VOLUMES_RULE, _NICS_RULE = "os_compute_api:os-volumes-attachments", "os_compute_api:os-attach-interfaces"
@@ -134,5 +135,15 @@ WORKFLOWS: Mapping[str, Workflow] = {
         needs=Needs(rule="jetbridge:servers:shares", conditions=(needs.has_run,)),
         changes_devices=True,
         after_restore="The server has its new shares all the same.",
+    ),
+    # The request's own transaction stores the owner.
+    GIVE: Workflow(
+        states.GIVE,
+        {
+            "report-owner": Step(CONDUCTOR, "write-note", on_error="write-note"),
+            "write-note": Step(SOURCE, on_error=END, if_down=END, optional=True),
+        },
+        needs=Needs(rule="jetbridge:servers:give", conditions=(needs.has_run,)),
+        after_restore="The server has its new owner all the same.",
     ),
 }

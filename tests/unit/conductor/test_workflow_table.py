@@ -70,6 +70,7 @@ def test_only_steps_that_produce_no_result_may_be_skipped_without_an_error() -> 
     assert {each for each in optional if each[1] not in ("clean", "halt")} == {
         ("change-flavor", "write-note"),  # only a restore reads the note, and the next start writes it again
         ("change-shares", "write-note"),
+        ("give", "write-note"),
         ("delete", "remove-guest"),
         ("delete", "stop"),
         ("evacuation", "shut-down"),

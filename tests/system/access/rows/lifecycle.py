@@ -3,7 +3,7 @@
 ``table.py`` explains the rows.
 """
 
-from tests.system.access.table import ADMIN, WRITE, action
+from tests.system.access.table import ADMIN, WRITE, J, Row, action
 
 ROWS = [
     *(action(name, WRITE) for name in ("pause", "forceDelete", "shelve")),
@@ -13,6 +13,8 @@ ROWS = [
         for name in ("jetbridge:release", "jetbridge:startWithoutGpus", "jetbridge:startOnHost")
     ),
     *(action(name, WRITE, {"wait": "1h"}, ok=409) for name in ("jetbridge:start", "jetbridge:unshelve")),
+    Row(f"GET {J}/servers/<server>/possible-owners", WRITE),
+    Row(f"PUT {J}/servers/<server>/owner", WRITE, {"user": "owner"}),
     action("rescue", WRITE),
     action("unrescue", WRITE, ok=409),
     *(action(name, WRITE, {"adminPass": "secret"}) for name in ("changePassword", "jetbridge:rekey")),

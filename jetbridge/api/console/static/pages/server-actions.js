@@ -1,7 +1,7 @@
 // The operations on a server. The API lists the ones that are allowed; this file has their dialogs.
 
 import { flavorLimits, flavorSummary, loadCapacity, releasesOnStop } from "../components/flavors.js";
-import { byId, checkbox, dialog, field, number, options } from "../components/forms.js";
+import { byId, checkbox, dialog, field, number, options, select } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
 import { loadKeys } from "../components/keys.js";
 import { messageOf, refreshAll } from "../components/live.js";
@@ -164,6 +164,19 @@ const ACTIONS = {
     fields: async (server) => {
       const { size_gb } = (await get(url(OURS, "servers", server.id, "root-disk"))).root_disk;
       return field("New size in GiB", number("size", size_gb, { min: size_gb }), `It has ${size_gb} GiB.`);
+    },
+  },
+  give: {
+    label: "Give away",
+    common: true,
+    effect:
+      "The new owner gets the server's notices, and its further use counts as theirs. The guest keeps running, with its files and SSH keys. They can add their own with New SSH key.",
+    run: (server, { user }) => send("PUT", url(OURS, "servers", server.id, "owner"), { user }),
+    fields: async (server) => {
+      /** @type {OwnerList} */
+      const { users } = await get(url(OURS, "servers", server.id, "possible-owners"));
+      const others = byId(users.filter(({ id }) => id !== server.user_id));
+      return field("New owner", select("user", others), !others.length && "The project has no other member.");
     },
   },
   resize: {

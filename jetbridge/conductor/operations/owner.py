@@ -1,0 +1,16 @@
+"""The conductor's step when a server has a new owner."""
+
+from __future__ import annotations
+
+from jetbridge.conductor.orphans import SOURCE
+from jetbridge.placement.client import PlacementClient
+from jetbridge.steps.runner import Job
+
+
+def report_owner(placement: PlacementClient, job: Job) -> None:
+    """Name the owner in the server's allocation, because Placement reports usage by user."""
+    server = job.server
+    client = placement.by(SOURCE, job.context, server.uuid)
+    held = client.allocations(server.uuid)
+    if held.by_provider and held.user != server.user_id:
+        client.put_allocations(server.uuid, held.by_provider, server.project_id, server.user_id, held.generation)

@@ -1,0 +1,30 @@
+"""Records a server's new owner."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from jetbridge.db import holdings, notices, servers
+from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
+from jetbridge.model import causes
+from jetbridge.model.context import RequestContext
+from jetbridge.model.notice import Kind, for_owner
+from jetbridge.model.server import Server
+from jetbridge.sentences import Sentence
+
+
+def change(conn: Connection, server: Server, user_id: str) -> Server:
+    """Pass on the server, its further use and its standing warnings. Lock its host first."""
+    asker_id = None if server.asker_id == user_id else server.asker_id
+    servers.update(conn, server.uuid, user_id=user_id, asker_id=asker_id)
+    holdings.pass_on(conn, server.uuid, user_id, utcnow())
+    notices.pass_on(conn, server.uuid, user_id)
+    return servers.get(conn, server.uuid)
+
+
+def announce(conn: Connection, caller: RequestContext, server: Server, owner_name: str, former_id: str) -> None:
+    """Tell the new owner and the former one, who is the notice's second recipient."""
+    now = utcnow()
+    sentence = causes.caused_by(caller, Sentence.of("changed.owner", owner=owner_name, at=now))
+    notices.add(conn, replace(for_owner(server, Kind.GIVEN, sentence, now, caller.request_id), asker_id=former_id))
