@@ -48,6 +48,18 @@ class DeviceChoices(TypedDict):
     devices: list[DeviceChoice]
 
 
+class ServerOwner(TypedDict):
+    name: str
+    """The server's name."""
+    user: str
+    is_own: bool
+
+
+class ServerOwners(TypedDict):
+    owners: dict[str, ServerOwner]
+    """By the server's ID."""
+
+
 class ServerActivity(LoadSummary, GuestState):
     deadline: str | None
     """When a time limit or the end of a reservation stops the server."""

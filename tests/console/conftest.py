@@ -53,10 +53,10 @@ def demo():
 
 
 @contextmanager
-def cloud_with_users(folder, content, **options):
-    """Run a cloud with USERS. Its client acts as the admin."""
+def cloud_with_users(folder, content, users=USERS, **options):
+    """Run a cloud with these users. Its client acts as the admin."""
     hashed = bcrypt.hashpw(PASSWORD.encode(), bcrypt.gensalt(4)).decode()
-    (folder / "users").write_text("".join(f"{user}:{hashed}:{rest}\n" for user, rest in USERS.items()))
+    (folder / "users").write_text("".join(f"{user}:{hashed}:{rest}\n" for user, rest in users.items()))
     settings = Settings(auth_strategy="http_basic", http_basic_auth_user_file=folder / "users", **options)
     with running(folder, content, settings) as cloud:
         cloud.client.auth = ("admin", PASSWORD)

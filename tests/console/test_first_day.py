@@ -99,8 +99,10 @@ def test_an_admin_sets_up_and_invites_and_the_member_launches_a_server(page, mac
     expect(page.locator(".steps strong")).to_have_text(["Add your SSH key", "Launch a server"])
     assert "invitation" not in page.url
     expect(link(page, "Admin")).to_have_count(0)
-    expect(page.locator(".list li", has_text="pair")).to_contain_text("1 more in quota")
     check_layout(page, "member-start")
+    link(page, "Capacity").click()
+    expect(page.locator(".list li", has_text="pair")).to_contain_text("1 more in quota")
+    check_layout(page, "member-capacity")
 
     link(page, "pair").click()
     page.get_by_label("Name").fill("notebook")

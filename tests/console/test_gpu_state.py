@@ -24,7 +24,7 @@ def test_a_member_sees_each_gpus_state_with_the_next_step_and_a_warning(page, tm
         expect(page.locator(".notice.bad")).to_contain_text("1 of 3 GPUs is unusable")
         expect(page.locator(".notice.bad")).to_contain_text("--firmware uefi")
         expect(page.locator(".notice.warn")).to_contain_text("lacks its device 0000:03:00.0")
-        card = page.locator(".card", has_text="GPUs in the guest")
+        card = page.locator(".card", has=page.get_by_role("heading", name="Devices"))
         expect(card.locator(".badge")).to_have_text(["Ready", "No driver", "Unusable"])
         expect(card).to_contain_text("Install NVIDIA's driver")
         check_layout(page, "gpu-state")

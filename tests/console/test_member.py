@@ -162,7 +162,7 @@ def test_a_password_combines_with_the_members_user_data(page, cloud):
 def test_the_form_offers_the_queue_while_the_gpu_is_busy_and_the_turn_comes(page, cloud):
     set_rules(cloud, time_limit="8h")
     holder = boot_as(cloud, "outsider", "secret-holder", cloud.generated)
-    sign_in(page, cloud, "member")
+    sign_in(page, cloud, "member", "fleet")
     page.get_by_text("Why not?").click()
     expect(page.locator("details b")).to_contain_text("T4 is in use until about")
     link(page, FLAVOR).click()

@@ -21,6 +21,9 @@ def test_a_member_follows_a_warning_to_the_server_dismisses_it_and_finds_it_in_t
 
     link(bar, f"Server {NAME} will be stopped soon").click()
     expect(page).to_have_url(f"{cloud.url}/ui/#/servers/{server}")
+    expect(page.get_by_text("will be s")).to_have_count(1)
+    expect(bar).to_have_count(0)  # the page says it
+    page.go_back()
     button(bar, "Dismiss").click()
     expect(bar).to_have_count(0)
 

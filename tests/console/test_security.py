@@ -23,7 +23,7 @@ def test_a_member_sees_no_host_and_no_other_project(page, cloud):
     refused = boot_as(cloud, "member", "refused", "t4.x3", "ERROR")
     finished = []
     page.on("requestfinished", lambda request: finished.append(request))
-    sign_in(page, cloud, "member")
+    sign_in(page, cloud, "member", "fleet")
     link(page, "t4.x1").click()
     page.get_by_label("Name").fill("mine")
     accept_licence(page)
@@ -44,6 +44,8 @@ def test_a_member_sees_no_host_and_no_other_project(page, cloud):
     expect(page.get_by_role("alert")).to_contain_text("Not found")
     held = cloud.client.get(f"{cloud.url}/jetbridge/v1/console/holdings?servers={foreign}", auth=("member", PASSWORD))
     assert held.json() == {"holdings": []}
+    owners = cloud.client.get(f"{cloud.url}/jetbridge/v1/console/owners?servers={foreign}", auth=("member", PASSWORD))
+    assert owners.json() == {"owners": {}}
 
 
 def test_sign_in_keeps_the_deep_link_and_sign_out_revokes_the_token(page, cloud):

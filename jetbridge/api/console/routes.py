@@ -33,7 +33,14 @@ from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import has_limit
 from jetbridge.network.ports import visible_networks
-from jetbridge.views.console import DeviceChoices, ImageChoices, NetworkChoices, ServerActivities, ServerRevision
+from jetbridge.views.console import (
+    DeviceChoices,
+    ImageChoices,
+    NetworkChoices,
+    ServerActivities,
+    ServerOwners,
+    ServerRevision,
+)
 from jetbridge.views.console_fleet import FleetOverview, HostDetails
 from jetbridge.views.console_journeys import ExplainedJourney, ServerRequestList
 from jetbridge.views.holdings import DeviceHistory, HoldingList, NamedHolding
@@ -164,16 +171,35 @@ def history(services: ServicesOf, names: NamesOf, host: str, address: str, offse
     """List one page of the periods in which servers held a device."""
     with services.database.read() as conn:
         found = holdings.of_device(conn, host, address, limit=PAGE + 1, offset=offset)
-    projects, users = names.projects, names.users
     named: list[NamedHolding] = [
         {
             **fleet.holding_view(each),
-            "project": projects.get(each.project_id, each.project_id),
-            "user": users.get(each.user_id, each.user_id),
+            "project": names.projects.get(each.project_id, each.project_id),
+            "user": names.user(each.user_id),
         }
         for each in found[:PAGE]
     ]
     return {"holdings": named, "more": len(found) > PAGE}
+
+
+@router.get("/owners", dependencies=[needs("jetbridge:servers:show")], **returns(ServerOwners))
+def owners(
+    services: ServicesOf, context: ContextOf, names: NamesOf, servers: Annotated[str, Query(max_length=4000)] = ""
+) -> ServerOwners:
+    """Show the owners of the given servers."""
+    with services.database.read() as conn:
+        found = server_rows.get_many(conn, servers.split(","))
+    return {
+        "owners": {
+            uuid: {
+                "name": each.display_name,
+                "user": names.user(each.user_id),
+                "is_own": (each.user_id, each.project_id) == (context.user, context.project),
+            }
+            for uuid, each in found.items()
+            if context.sees(each.project_id)
+        }
+    }
 
 
 @router.get("/holdings", dependencies=[needs("jetbridge:servers:show")], **returns(HoldingList))

@@ -62,7 +62,7 @@ async function showPage() {
   visit = new AbortController();
   const { signal } = visit;
   const { segments, query } = current();
-  const pattern = segments.map((each, at) => (at % 2 ? "*" : each)).join("/") || "fleet";
+  const pattern = segments.map((each, at) => (at % 2 ? "*" : each)).join("/") || sections()[0].path;
   const [, section, load] = PAGES.find(([path]) => path === pattern) ?? [];
   drawNavigation(section);
   main.ariaBusy = "true";

@@ -12,6 +12,8 @@ type Results = {
   "GET /jetbridge/v1/capacity": CapacityList;
   "GET /jetbridge/v1/channels": ChannelList;
   "PUT /jetbridge/v1/channels/{}": ChannelResult;
+  "GET /jetbridge/v1/choices": ChoicesView;
+  "PATCH /jetbridge/v1/choices": ChoicesView;
   "GET /jetbridge/v1/console/client": ClientDownload;
   "GET /jetbridge/v1/console/flavor-devices": DeviceChoices;
   "GET /jetbridge/v1/console/fleet": FleetOverview;
@@ -23,6 +25,7 @@ type Results = {
   "GET /jetbridge/v1/console/journeys/{}": ExplainedJourney;
   "GET /jetbridge/v1/console/loads": ServerActivities;
   "GET /jetbridge/v1/console/networks": NetworkChoices;
+  "GET /jetbridge/v1/console/owners": ServerOwners;
   "GET /jetbridge/v1/console/servers/{}/revision": ServerRevision;
   "GET /jetbridge/v1/console/session": SessionView;
   "GET /jetbridge/v1/deadlines": DeadlineList;
@@ -43,6 +46,7 @@ type Results = {
   "POST /jetbridge/v1/flavor-proposals": FlavorProposals;
   "PATCH /jetbridge/v1/flavors/{}/rules": FlavorRulesChange;
   "POST /jetbridge/v1/fleet/reload": FleetReload;
+  "GET /jetbridge/v1/holders": HolderList;
   "GET /jetbridge/v1/hosts": HostList;
   "POST /jetbridge/v1/hosts/{}/devices/{}/clean": CleaningResult;
   "POST /jetbridge/v1/hosts/{}/devices/{}/disable": DeviceChange;
@@ -94,9 +98,13 @@ type Results = {
   "PUT /jetbridge/v1/servers/{}/deadline": DeadlineView;
   "POST /jetbridge/v1/servers/{}/exports": ExportResult;
   "GET /jetbridge/v1/servers/{}/exports/{}": ExportResult;
+  "POST /jetbridge/v1/servers/{}/job": JobResult;
+  "GET /jetbridge/v1/servers/{}/job": JobResult;
   "GET /jetbridge/v1/servers/{}/journey": ServerJourneys;
   "GET /jetbridge/v1/servers/{}/load": LoadHistory;
   "POST /jetbridge/v1/servers/{}/load": ServerLoad;
+  "PUT /jetbridge/v1/servers/{}/owner": OwnerResult;
+  "GET /jetbridge/v1/servers/{}/possible-owners": OwnerList;
   "POST /jetbridge/v1/servers/{}/replace-devices": DeviceReplacementList;
   "GET /jetbridge/v1/servers/{}/root-disk": RootDiskResult;
   "PUT /jetbridge/v1/servers/{}/root-disk": RootDiskGrowth;
@@ -337,6 +345,14 @@ type ChannelView = {
   refusal: string | null;
   projects: ChannelProject[];
   for_admins: boolean;
+};
+
+type ChoicesView = {
+  extend: string | null;
+  grow_disk: number | null;
+  reserve: boolean;
+  reserve_is_configured: boolean;
+  names: boolean;
 };
 
 type CleaningResult = {
@@ -678,6 +694,7 @@ type FlavorRulesChange = {
   rules: TurnRules;
   servers: ServerRules[];
   differing: number;
+  larger: string[];
 };
 
 type FleetHost = {
@@ -801,6 +818,23 @@ type HardwareReport = {
   functions: Record<string, FunctionDetails>;
   kernel_messages: string[];
   qemu_messages: string[];
+};
+
+type HolderList = {
+  holders: HolderView[];
+  hides_names: boolean;
+};
+
+type HolderView = {
+  model: string;
+  count: number;
+  state: "held" | "reserved" | "waiting" | "free";
+  user: string | null;
+  project: string | null;
+  name: string | null;
+  server_id: string | null;
+  until: string | null;
+  position: number | null;
 };
 
 type HoldingList = {
@@ -1077,6 +1111,40 @@ type InvitedUser = {
   invitation: InvitationView;
 };
 
+type JobDetail = {
+  id: string;
+  state: string;
+  ended: boolean;
+  holds_server: boolean;
+  exit_code: number | null;
+  cause: string | null;
+  message: string;
+  submitted_at: string | null;
+  started_at: string | null;
+  ended_at: string | null;
+  command: string[];
+  log: string | null;
+  log_path: string;
+  grace_seconds: number;
+};
+
+type JobResult = {
+  job: JobDetail;
+};
+
+type JobView = {
+  id: string;
+  state: string;
+  ended: boolean;
+  holds_server: boolean;
+  exit_code: number | null;
+  cause: string | null;
+  message: string;
+  submitted_at: string | null;
+  started_at: string | null;
+  ended_at: string | null;
+};
+
 type JoinTokenView = {
   token: string;
   host: string;
@@ -1187,6 +1255,7 @@ type ListedReservation = {
   carrying_on: IdAndName[];
   hosts?: string[];
   project_name: string;
+  user: string;
 };
 
 type LoadFigures = {
@@ -1327,6 +1396,19 @@ type OfferedRecipe = {
   licence: LicenceView | null;
 };
 
+type OwnerList = {
+  users: OwnerView[];
+};
+
+type OwnerResult = {
+  owner: OwnerView;
+};
+
+type OwnerView = {
+  id: string;
+  name: string;
+};
+
 type PartitionList = {
   partitions: HostPartition[];
 };
@@ -1420,6 +1502,7 @@ type QueueEntryView = {
   project_id: string;
   project_name: string;
   user_id: string;
+  user: string;
   flavor: string;
   action: string;
   devices: number;
@@ -1438,6 +1521,7 @@ type QueueEntryView = {
 type QueueView = {
   queue: QueueEntryView[];
   project_id: string | null;
+  others_waiting: number;
 };
 
 type QuotaList = {
@@ -1671,8 +1755,10 @@ type ServerDetail = {
   login: LoginOfferView | null;
   copy: string | null;
   sentence: SentenceView | null;
+  job: JobView | null;
   user_id: string;
   user: string;
+  is_own: boolean;
   project: string;
   firmware: string | null;
   login_name: string | null;
@@ -1687,6 +1773,7 @@ type ServerExplanation = {
   guest_warnings: GuestWarningView[];
   server: string;
   name: string;
+  user: string;
   vm_state: string;
   host: string | null;
   sentence: SentenceView | null;
@@ -1727,6 +1814,16 @@ type ServerMove = {
   state: "blocked" | "waiting" | "moving" | "confirming" | "moved" | "skipped" | "failed" | "cancelled";
   moved: boolean;
   progress: number | null;
+};
+
+type ServerOwner = {
+  name: string;
+  user: string;
+  is_own: boolean;
+};
+
+type ServerOwners = {
+  owners: Record<string, ServerOwner>;
 };
 
 type ServerPciDevice = {
@@ -1814,8 +1911,10 @@ type ServerView = {
   login: LoginOfferView | null;
   copy: string | null;
   sentence: SentenceView | null;
+  job: JobView | null;
   user_id: string;
   user: string;
+  is_own: boolean;
   project: string;
 };
 
@@ -1929,6 +2028,7 @@ type StatusView = {
   conditions: Record<string, number>;
   suspect_cards: SuspectCard[];
   servers: Record<string, number>;
+  ssh_sessions: number;
   filters: FilterStatus | null;
   aliases: string[];
 };
@@ -1987,12 +2087,23 @@ type UnusedDiskView = {
   latest: boolean;
 };
 
+type UnusedReservation = {
+  id: string;
+  name: string;
+  project: string;
+  project_id: string;
+  user: string;
+  user_id: string;
+  device_hours: number;
+};
+
 type UsageReport = {
   start: string;
   end: string;
   by: ("project" | "user" | "model" | "class" | "server" | "day")[];
   total_hours: number;
   rows: UsageRow[];
+  unused_reservations: UnusedReservation[];
 };
 
 type UsageRow = {

@@ -3,7 +3,7 @@ from tests.system.access.table import ADMIN, ANY_USER, HOST, PUBLIC, READ, J, Ro
 ROWS = [
     *gets(ADMIN, f"{J}/console", "/flavor-devices", "/fleet", "/journeys", "/journeys/<server>"),
     *gets(ADMIN, f"{J}/console/hosts/{HOST}", "", "/devices/0000:10:00.0/history"),
-    *gets(ANY_USER, f"{J}/console", "/session", "/holdings", "/loads", "/images", "/networks"),
+    *gets(ANY_USER, f"{J}/console", "/session", "/holdings", "/loads", "/owners", "/images", "/networks"),
     *gets(ANY_USER, f"{J}/console/client", "", "/wheel"),
     *gets(PUBLIC, f"{J}/client", "/installer", "/wheel"),
     *gets(READ, f"{J}/console", "/servers/<server>/revision"),

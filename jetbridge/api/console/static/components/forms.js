@@ -4,6 +4,7 @@ import { ApiError, send } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { remember } from "../lib/route.js";
 import { messageOf, refreshAll } from "./live.js";
+import { ownerWarnings } from "./owners.js";
 import { explained } from "./sentences.js";
 import { button, hint, toast } from "./ui.js";
 
@@ -94,6 +95,14 @@ function modal(title, body) {
   return element;
 }
 
+/** @type {() => Child} */
+let preface = () => null;
+
+/** Begins every dialog with this, until the signal ends. @param {() => Child} render @param {AbortSignal} signal */
+export function prefaceDialogs(render, signal) {
+  preface = () => !signal.aborted && render();
+}
+
 /** @param {string} title @param {Child} body @param {string} label @param {Submit} submit */
 export function dialog(title, body, label, submit, kind = "primary") {
   const closed = new AbortController();
@@ -101,7 +110,7 @@ export function dialog(title, body, label, submit, kind = "primary") {
   const cancel = button("Cancel", close);
   const element = modal(
     title,
-    form(body, label, (values) => submit(values, closed.signal).then(close), { kind, cancel }),
+    form([preface(), body], label, (values) => submit(values, closed.signal).then(close), { kind, cancel }),
   );
   element.addEventListener("close", () => closed.abort());
 }
@@ -134,12 +143,12 @@ export function changeButton(label, subject, fields, submit, confirm = label ===
   return Object.assign(button(label, ask, `small ${kind}`), { ariaLabel: title });
 }
 
-/** @param {string} subject @param {string} effect @param {string} path */
-export const deleteButton = (subject, effect, path, label = "Delete") =>
+/** @param {string} subject @param {string} effect @param {string} path @param {string[]} servers those that it changes */
+export const deleteButton = (subject, effect, path, label = "Delete", servers = []) =>
   changeButton(
     label,
     subject,
-    () => h("p", "", effect),
+    async () => [await ownerWarnings(servers), h("p", "", effect)],
     () => send("DELETE", path),
     label,
     "danger",

@@ -3,6 +3,7 @@
 import { get, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { changeButton, checkbox } from "./forms.js";
+import { ownerWarnings } from "./owners.js";
 
 export const NETWORK = "/network/v2.0";
 export const FLOATING_IPS = `${NETWORK}/floatingips`;
@@ -50,11 +51,14 @@ export const admitsSsh = (group) =>
 export const associate = (id, port_id) => send("PUT", url(FLOATING_IPS, id), { floatingip: { port_id } });
 
 /** @param {FloatingIp} floating */
-export const disassociateButton = ({ id, floating_ip_address }) =>
+export const disassociateButton = ({ id, floating_ip_address, port_details }) =>
   changeButton(
     "Disconnect",
     floating_ip_address,
-    () => h("p", "", "Connections to this address end. The project keeps the address."),
+    async () => [
+      port_details && (await ownerWarnings([port_details.device_id])),
+      h("p", "", "Connections to this address end. The project keeps the address."),
+    ],
     () => associate(id, null),
   );
 

@@ -2,6 +2,7 @@
 
 import { can, get, OURS, send } from "../lib/api.js";
 import { h } from "../lib/dom.js";
+import { current as route } from "../lib/route.js";
 import { icon } from "./icons.js";
 import { live, messageOf, refreshAll } from "./live.js";
 import { happened } from "./sentences.js";
@@ -9,6 +10,7 @@ import { button, link, toast, withCommands } from "./ui.js";
 
 const NOTICES = `${OURS}/notices`;
 const SHOWN = 3;
+const ON_SERVER_PAGE = ["stop_warning", "stopped", "wait_failed", "unreachable", "job_ended"];
 
 /** @param {Record<string, unknown>} query @returns {Promise<NoticeView[]>} */
 export const loadNotices = async (query) => (await get(NOTICES, query)).notices;
@@ -24,12 +26,16 @@ export const noticeText = ({ sentence, current }) => [
 
 /** Stays empty without notices, and on an error, which the page itself reports. @param {AbortSignal} signal */
 export function noticeBar(signal) {
-  const load = () => loadNotices({ current: true }).catch(() => []);
-  return h(
-    "div",
-    "notice-bar",
-    live(signal, load, noticeList, () => 60),
-  );
+  const load = async () => (await loadNotices({ current: true }).catch(() => [])).filter((each) => !isOnPage(each));
+  const list = live(signal, load, noticeList, () => 60);
+  addEventListener("hashchange", list.refresh, { signal });
+  return h("div", "notice-bar", list);
+}
+
+/** A server's page says by itself why it is off, and when its turn ends. @param {NoticeView} notice */
+function isOnPage({ server_id, kind, sentence }) {
+  const isOpen = route().segments.join("/") === `servers/${server_id}`;
+  return isOpen && (ON_SERVER_PAGE.includes(kind) || "until" in sentence.fields);
 }
 
 /** @param {NoticeView[]} notices */

@@ -23,7 +23,7 @@ export function cancelButton({ server_id, server_name, action, state, cancellabl
     state === "waiting" &&
     cancellable &&
     can("jetbridge:queue:cancel") &&
-    deleteButton(server_name, effect, url(OURS, "queue", server_id), "Leave queue")
+    deleteButton(server_name, effect, url(OURS, "queue", server_id), "Leave queue", [server_id])
   );
 }
 

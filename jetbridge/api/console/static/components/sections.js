@@ -13,12 +13,11 @@ const adminPages = () =>
     start: can("jetbridge:hosts:list") && "First steps",
   }).filter(([, label]) => label);
 
-/** Returns the id, label and first page of each section that the user may open. */
+/** Returns the id, label and first page of each section that the user may open. The first is the start page. */
 export function sections() {
   const [admin] = adminPages();
   return Object.entries({
-    fleet: isOperator() ? "Fleet" : "Capacity",
-    servers: "Servers",
+    ...(isOperator() ? { fleet: "Fleet", servers: "Servers" } : { servers: "Servers", fleet: "Capacity" }),
     queue: can("jetbridge:queue:list") && "Queue",
     volumes: session.embedded.volumes && "Volumes",
     network: session.embedded.routed && "Network",

@@ -39,4 +39,5 @@ export const detachButton = (server, volume, name) =>
     "Unmount it in the guest first. The volume keeps its data.",
     url(COMPUTE, "servers", server, "os-volume_attachments", volume),
     "Detach",
+    [server],
   );

@@ -2,6 +2,7 @@
 
 import { changeButton, checkbox, dialog, field } from "../components/forms.js";
 import { refreshAll } from "../components/live.js";
+import { ofOwner } from "../components/owners.js";
 import { hint, table, withCommands } from "../components/ui.js";
 import { OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
@@ -51,8 +52,8 @@ export function rulesButton({ id, name, extra_specs }) {
 
 /** @param {ServerRules[]} servers */
 function preview(servers) {
-  const rows = servers.map(({ name, project, rules, at_deadline, notes }) => [
-    [h("strong", "", name), hint(project)],
+  const rows = servers.map(({ id, name, project, rules, at_deadline, notes }) => [
+    [h("strong", "", name), ofOwner(id), hint(project)],
     rules.time_limit ?? "None",
     rules.idle_limit ?? "None",
     [at_deadline && ENDINGS[at_deadline], notes.map((text) => hint(withCommands(text)))],

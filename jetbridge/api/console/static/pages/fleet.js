@@ -26,7 +26,6 @@ export default function fleetPage({ query, signal }) {
   if (!can("jetbridge:hosts:list")) {
     return [
       heading("Capacity", { text: "How many more servers your project can start.", actions: launchButton() }),
-      firstStepsCard(signal),
       capacityCard(signal),
       quotaCard(signal),
     ];

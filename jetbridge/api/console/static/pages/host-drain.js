@@ -2,6 +2,7 @@
 
 import { dialog, field } from "../components/forms.js";
 import { live, refreshAll } from "../components/live.js";
+import { ofOwner } from "../components/owners.js";
 import { badge, button, card, empty, heading, hint, link, notice, table } from "../components/ui.js";
 import { get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
@@ -95,7 +96,8 @@ export default function drainPage({ params: [host], signal }) {
 }
 
 /** @param {Move} move */
-const serverLink = (move) => (move.kind ? `${move.name} (${move.kind})` : link(move.name, ["servers", move.id]));
+const serverLink = (move) =>
+  move.kind ? `${move.name} (${move.kind})` : [link(move.name, ["servers", move.id]), ofOwner(move.id)];
 
 /** @param {Move} move */
 function outlook({ destination, restarts, is_starting, reason, kind }) {

@@ -1,6 +1,7 @@
 // The NVLink partitions of a host, one row for each size.
 
 import { live } from "../components/live.js";
+import { ofOwner } from "../components/owners.js";
 import { badge, card, hint, link, mono } from "../components/ui.js";
 import { get, OURS } from "../lib/api.js";
 import { h } from "../lib/dom.js";
@@ -21,7 +22,7 @@ export function partitionCard(host, signal) {
         "row",
         h("strong", "", `Partition ${id}`),
         badge(words(state), TONES[state]),
-        instance_uuid && link("Server", ["servers", instance_uuid]),
+        instance_uuid && [link("Server", ["servers", instance_uuid]), ofOwner(instance_uuid)],
       ),
       hint(mono(gpus.join(" ")), switches.length > 0 && " with the NVSwitches"),
     );

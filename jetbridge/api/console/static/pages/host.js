@@ -3,6 +3,7 @@
 import { deviceBadge, gauge, hostBadge, kindName, meter, statesOf, TONES, total } from "../components/devices.js";
 import { icon } from "../components/icons.js";
 import { live, refreshAll } from "../components/live.js";
+import { ofOwner } from "../components/owners.js";
 import { card, code, empty, heading, hint, link, mono, notice, stat, tag } from "../components/ui.js";
 import { CONSOLE, get, OURS, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
@@ -130,12 +131,13 @@ function topology(host) {
 
 /** @param {Host} host @param {Device} device */
 function tile(host, device) {
-  const holders = [...new Set(device.holders.map((each) => each.server_name))];
+  const servers = new Map(device.holders.map((each) => [each.instance_uuid, each.server_name]));
+  const holders = [...servers].map(([id, name], at) => [at > 0 && ", ", name, ofOwner(id)]);
   return h(
     "a",
     { class: `tile ${TONES[statesOf(device)[0]]}`, href: href(["hosts", host.host, "devices", device.address]) },
     h("div", "spread", h("strong", "", device.model), deviceBadge(device)),
-    h("div", "spread", mono(device.address), h("b", "", holders.join(", "))),
+    h("div", "spread", mono(device.address), h("b", "", holders)),
     device.health && hint(device.health.reason),
     total(device) > 1 && gauge(device),
     h(

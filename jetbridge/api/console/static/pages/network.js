@@ -13,6 +13,7 @@ import {
   loadPorts,
   NETWORK,
 } from "../components/network.js";
+import { ofOwner, serverChoices } from "../components/owners.js";
 import { actions, card, empty, heading, hint, link, mono, table } from "../components/ui.js";
 import { COMPUTE, can, get, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
@@ -176,7 +177,11 @@ function floatingCard(floatingIps, pools, servers) {
       (port) => isFiltered(port) && port.device_id && !floatingIps.some((each) => each.port_id === port.id),
     );
     if (!free.length) throw new Error("No server on the network default lacks a floating IP.");
-    const choices = free.map((port) => [port.id, `${nameOf(port.device_id)} (${port.fixed_ips[0].ip_address})`]);
+    const names = Object.fromEntries(await serverChoices(servers));
+    const choices = free.map((port) => [
+      port.id,
+      `${names[port.device_id] ?? port.device_id} (${port.fixed_ips[0].ip_address})`,
+    ]);
     return field("Server", select("port", choices), "Its security groups decide what the LAN can reach.");
   }
   const rows = floatingIps.map((floating) => {
@@ -184,14 +189,22 @@ function floatingCard(floatingIps, pools, servers) {
     const server = port_details?.device_id;
     return [
       mono(address),
-      port_details ? [server && link(nameOf(server), ["servers", server]), hint(mono(fixed_ip_address))] : "Nothing",
+      port_details
+        ? [server && [link(nameOf(server), ["servers", server]), ofOwner(server)], hint(mono(fixed_ip_address))]
+        : "Nothing",
       actions(
         can("update_floatingip") &&
           (port_details
             ? disassociateButton(floating)
             : changeButton("Connect", address, serverField, ({ port }) => associate(id, port))),
         can("delete_floatingip") &&
-          deleteButton(address, "Another project can then get this address.", url(FLOATING_IPS, id), "Release"),
+          deleteButton(
+            address,
+            "Another project can then get this address.",
+            url(FLOATING_IPS, id),
+            "Release",
+            server ? [server] : [],
+          ),
       ),
     ];
   });

@@ -3,6 +3,7 @@
 import { flavorSummary, loadCapacity } from "../components/flavors.js";
 import { changeButton, deleteButton, field, number, select } from "../components/forms.js";
 import { live } from "../components/live.js";
+import { ofOwner, ownerWarnings } from "../components/owners.js";
 import { actions, badge, card, empty, hint, link, mono } from "../components/ui.js";
 import { ApiError, can, get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
@@ -59,12 +60,14 @@ function timeline(reservations, now) {
           "div",
           "",
           h("div", "row", h("strong", "", each.name || each.flavor.name), badge(label, tone)),
-          hint(`${each.count} × ${each.flavor.name} · ${each.user} · ${session.projects[each.project_id] ?? each.project_id}`),
+          hint(
+            `${each.count} × ${each.flavor.name} · ${each.user} · ${session.projects[each.project_id] ?? each.project_id}`,
+          ),
           each.at_risk && hint(`No host has room for ${counted(each.missing, "server")}: ${each.risk}.`),
           h(
             "div",
             "row hint",
-            each.servers.map(({ id, name }) => link(name, ["servers", id])),
+            each.servers.map(({ id, name }) => h("span", "", link(name, ["servers", id]), ofOwner(id))),
           ),
         ),
         h(
@@ -86,11 +89,12 @@ const stateOf = ({ at_risk, status }) =>
 const yourTime = () => `Your local time, which is ${zoneName(new Date())} today`;
 
 /** @param {ListedReservation} reservation */
-function endButton({ id, name, flavor, end }) {
+function endButton({ id, name, flavor, end, servers }) {
   const input = h("input", { name: "end", type: "datetime-local", required: true });
-  function fields() {
+  async function fields() {
+    const warnings = await ownerWarnings(servers.map((each) => each.id));
     input.value = localValue(new Date(end));
-    return field("End", input, `${yourTime()}. The reservation's servers run until then.`);
+    return [warnings, field("End", input, `${yourTime()}. The reservation's servers run until then.`)];
   }
   async function submit() {
     try {
@@ -107,12 +111,16 @@ function endButton({ id, name, flavor, end }) {
 }
 
 /** @param {ListedReservation} reservation */
-function removeButton({ id, name, flavor, status }) {
+function removeButton({ id, name, flavor, status, servers }) {
   const effect =
     status === "active"
       ? "Its running servers are stopped and released. They keep their disks."
       : "Its GPUs become free for others.";
-  return can("jetbridge:reservations:delete") && deleteButton(name || flavor.name, effect, url(RESERVATIONS, id));
+  const stopped = servers.map((each) => each.id);
+  return (
+    can("jetbridge:reservations:delete") &&
+    deleteButton(name || flavor.name, effect, url(RESERVATIONS, id), "Delete", stopped)
+  );
 }
 
 /** @param {ReservationList} calendar */

@@ -4,6 +4,7 @@ import { flavorSummary, loadCapacity } from "../components/flavors.js";
 import { byId, changeButton, checkbox, field, message, select } from "../components/forms.js";
 import { loadKeys } from "../components/keys.js";
 import { live, messageOf } from "../components/live.js";
+import { ofOwner } from "../components/owners.js";
 import { hint, link, notice } from "../components/ui.js";
 import { CONSOLE, can, get, OURS, search, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
@@ -32,7 +33,7 @@ export const overdueNotice = (signal) =>
     const overdue = (backups ?? []).filter((each) => each.overdue);
     const names = overdue.slice(0, NAMED).map(({ id, kind, name }, index) => {
       const volume = kind === "volume" ? `volume ${name || id}` : "the control plane";
-      return [index > 0 && ", ", kind === "server" ? link(name ?? id, ["servers", id]) : volume];
+      return [index > 0 && ", ", kind === "server" ? [link(name ?? id, ["servers", id]), ofOwner(id)] : volume];
     });
     const more = overdue.length > NAMED && ` and ${overdue.length - NAMED} more`;
     const next = "An administrator can find the cause with jetbridge status.";

@@ -23,18 +23,24 @@ export const consoleButton = (server) =>
 /** @param {Server} server @param {AbortSignal} signal @param {ServerExtras} [extras] */
 export function connectCard(server, signal, extras) {
   if (!["ACTIVE", "RESCUE"].includes(server.status)) return null;
+  if (server.tenant_id !== session.project_id && session.embedded.networks)
+    return card(
+      "Connect",
+      hint("SSH through Jetbridge is only for the members of this server's project. Use Console."),
+    );
   const addresses = Object.values(server.addresses).flat();
   const floating = addresses.find((each) => each["OS-EXT-IPS:type"] === "floating");
   const login = extras?.login_name;
-  /** @returns {Promise<[ClientDownload, string, string | undefined, boolean]>} */
-  const load = () => Promise.all([loadClient(), safeName(server), ownKeyFile(server), !floating || isSshOpen(server)]);
+  /** @returns {Promise<[ClientDownload, string, Awaited<ReturnType<typeof ownKey>>, boolean]>} */
+  const load = () => Promise.all([loadClient(), safeName(server), ownKey(server), !floating || isSshOpen(server)]);
   /** @param {Awaited<ReturnType<typeof load>>} data */
-  function render([client, name, file, isOpen]) {
+  function render([client, name, key, isOpen]) {
+    const file = key && keyFile(key);
     const tunnels = session.embedded.networks;
     const direct = floating ?? (tunnels ? undefined : addresses[0]);
     const target = { name, login, identity: file ? ` -i ~/.ssh/${file}` : "" };
     return [
-      keyNotice(server),
+      keyNotice(server, Boolean(key)),
       tunnels && folded("First time on this computer? Install the jetbridge command", clientSteps(client)),
       file && keyStep(file),
       tunnels &&
@@ -64,9 +70,9 @@ async function safeName({ id, name, tenant_id }) {
 }
 
 /** @param {Server} server */
-async function ownKeyFile({ key_name, user_id }) {
-  const key = key_name && user_id === session.user_id && (await loadKeys()).find(({ name }) => name === key_name);
-  return key ? keyFile(key) : undefined;
+async function ownKey({ key_name, user_id }) {
+  if (!key_name || user_id !== session.user_id) return undefined;
+  return (await loadKeys()).find(({ name }) => name === key_name);
 }
 
 /** An external Neutron's rules are not known. @param {Server} server */
@@ -76,12 +82,14 @@ async function isSshOpen({ id, tenant_id }) {
   return groups.some((group) => admitsSsh(group) && ports.some((port) => port.security_groups.includes(group.id)));
 }
 
-/** @param {Server} server */
-function keyNotice({ key_name, status, user_id }) {
+/** @param {Server} server @param {boolean} isOwnKey */
+function keyNotice({ key_name, status, user_id }, isOwnKey) {
   const remedy = "with New SSH key, under More actions.";
   if (status !== "ACTIVE") return undefined;
   if (!key_name) return notice("warn", "This server has no SSH key", `Add one ${remedy}`);
-  return user_id !== session.user_id && hint(`Another user launched this server. You can add your key ${remedy}`);
+  if (user_id === session.user_id)
+    return !isOwnKey && hint(`Its key is not one of your key pairs. You can add one ${remedy}`);
+  return hint(`To log in, ask its owner, or add your key ${remedy}`);
 }
 
 /** `jetbridge ssh` finds a key in ~/.ssh by its public half. @param {string} file */

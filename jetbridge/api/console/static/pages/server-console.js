@@ -1,6 +1,7 @@
 // A guest's serial console or display.
 
 import { live, refreshAll } from "../components/live.js";
+import { ofOwner } from "../components/owners.js";
 import { badge, button, heading, hint, link, notice, tabs } from "../components/ui.js";
 import { ApiError, COMPUTE, get, send, url } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
@@ -50,7 +51,7 @@ export default function consolePage({ params: [id], query, signal }) {
     const reset = () => frame.contentWindow?.postMessage("ctrl-alt-del", location.origin);
     return [
       heading("Console", {
-        trail: [link("Servers", ["servers"]), link(server.name, ["servers", id])],
+        trail: [link("Servers", ["servers"]), link([server.name, ofOwner(id)], ["servers", id])],
         badges: status,
         actions: [
           !refusal && kind === "vnc" && button("Send Ctrl+Alt+Del", reset),

@@ -9,6 +9,7 @@ import { h } from "../lib/dom.js";
 import { time } from "../lib/format.js";
 
 const EXTEND = "jetbridge:servers:extend";
+const SOON_MS = 3_600_000;
 const OWN_LIMIT = "jetbridge:time_limit_seconds";
 
 /** @param {Server} server */
@@ -39,8 +40,9 @@ export function deadlineNotice(server, signal) {
       dialog(`Extend: ${server.name}`, input, "Extend", (values) => send("POST", path, values).then(refreshAll));
     }
     const mayExtend = can(EXTEND) && (latest !== deadline || can(`${EXTEND}:beyond_max`));
+    const tone = (/** @type {string} */ end) => (Date.parse(end) - Date.now() < SOON_MS ? "warn" : "info");
     if (reservation_end && !(deadline && deadline < reservation_end))
-      return notice("info", "This server runs in a reservation", [
+      return notice(tone(reservation_end), "This server runs in a reservation", [
         "It will be stopped on ",
         time(reservation_end),
         ", when that ends. Its disk is kept.",
@@ -48,7 +50,7 @@ export function deadlineNotice(server, signal) {
     return (
       deadline &&
       notice(
-        "info",
+        tone(deadline),
         "This server has a time limit",
         [
           `It will be ${releasesOnStop(server) || server[OWN_LIMIT] ? "stopped" : "shelved"} on `,

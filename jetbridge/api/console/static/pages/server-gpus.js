@@ -1,8 +1,10 @@
-// Whether a server's GPUs work, and the warnings about its guest.
+// A server's devices, whether its GPUs work, and the warnings about its guest.
 
+import { kindName } from "../components/devices.js";
 import { badge, card, hint, link, mono, notice, table, withCommands } from "../components/ui.js";
+import { isOperator } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { counted } from "../lib/format.js";
+import { counted, time } from "../lib/format.js";
 
 /** @type {Record<GuestStatus["state"], [string, Tone]>} */
 const STATES = {
@@ -33,23 +35,47 @@ function faultNotice({ state, code, message, gpus }) {
   return notice(STATES[state][1], title, message);
 }
 
-/** @param {GuestGpus | null} [gpuState] */
-export function gpusCard(gpuState) {
-  if (!gpuState) return undefined;
-  const rows = gpuState.gpus.map((each) => [
-    h("strong", "", each.product_name),
-    badge(...STATES[each.state]),
-    each.guest_address && mono(each.guest_address),
-    each.driver && mono(each.driver),
-  ]);
+/** Has a row for each model, because a guest cannot tell which card of its host is which. @param {HoldingView[]} held @param {GuestGpus | null} [gpuState] */
+export function devicesCard(held, gpuState) {
+  const gpus = gpuState && gpuState.code !== "not-running" ? gpuState.gpus : [];
+  const models = new Set([...gpus.map((each) => each.product_name), ...held.map((each) => each.model)]);
+  if (!models.size) return null;
+  const rows = [...models].map((model) => {
+    const devices = held.filter((each) => each.model === model);
+    return [
+      h("strong", "", devices.length > 1 && `${devices.length} × `, model),
+      ...(gpus.length ? [gpus.filter((each) => each.product_name === model).map(inGuest)] : []),
+      ...(isOperator() ? [devices.map(onHost)] : []),
+      devices.length > 0 && time(devices[0].started_at),
+    ];
+  });
+  const columns = [
+    "Model",
+    ...(gpus.length ? ["In the guest"] : []),
+    ...(isOperator() ? ["On the host"] : []),
+    "Since",
+  ];
   // The page's notice has the next step for the worst fault.
-  const inNotice = faultNotice(gpuState) && gpuState.message;
-  const steps = new Set(gpuState.gpus.filter((each) => each.state !== "ready").map((each) => each.message));
-  return card("GPUs in the guest", [
-    table(["Model", "State", "Address in the guest", "Driver"], rows),
+  const inNotice = gpuState && faultNotice(gpuState) && gpuState.message;
+  const steps = new Set(gpus.filter((each) => each.state !== "ready").map((each) => each.message));
+  return card("Devices", [
+    table(columns, rows),
     [...steps].map((text) => text !== inNotice && hint(withCommands(text))),
   ]);
 }
+
+/** @param {GuestGpu} gpu */
+const inGuest = ({ state, guest_address, driver }) =>
+  h("div", "row", badge(...STATES[state]), mono(guest_address), mono(driver));
+
+/** @param {HoldingView} device */
+const onHost = ({ host, address, device_key, kind }) =>
+  h(
+    "div",
+    "row",
+    host ? link(mono(device_key), ["hosts", host, "devices", address]) : mono(device_key),
+    kindName(kind),
+  );
 
 /** Returns what the list of servers shows beside the devices. @param {Server} server @param {GuestState} [guest] */
 export function guestBadges(server, guest) {

@@ -17,8 +17,18 @@ import {
 } from "../components/network.js";
 import { actions, badge, card, hint, link, mono, table } from "../components/ui.js";
 import { can, send, session, url } from "../lib/api.js";
+import { h } from "../lib/dom.js";
 
 /** @typedef {import("../components/network.js").Port} Port */
+
+/** @param {Server} server */
+export const addressList = ({ addresses, status }) =>
+  Object.keys(addresses).length > 0 &&
+  Object.entries(addresses).map(([network, all]) => [
+    all.map((each) => h("div", "", mono(each.addr))),
+    !all.length && (status === "ACTIVE" ? "None is known yet. Check the console log." : "None while it is off"),
+    hint(`Network ${network}`),
+  ]);
 
 /** @param {Server} server @param {AbortSignal} signal */
 export function accessCard(server, signal) {
@@ -60,9 +70,10 @@ export function accessCard(server, signal) {
             : associate(source, port_id),
         "Add",
       );
-    const rows = ports.map((port) => {
+    const filtered = ports.filter(isFiltered);
+    /** @type {Child[][]} */
+    const rows = filtered.map((port) => {
       const address = mono(port.fixed_ips[0]?.ip_address) ?? "No address";
-      if (!isFiltered(port)) return [address, badge("Not filtered", "warn"), null];
       const floating = floatingIps.find((each) => each.port_id === port.id);
       const names = groups.filter((each) => port.security_groups.includes(each.id)).map((each) => each.name || each.id);
       return [
@@ -75,9 +86,17 @@ export function accessCard(server, signal) {
         ),
       ];
     });
+    const shown = filtered.map((port) => port.fixed_ips[0]?.ip_address);
+    const others = Object.entries(server.addresses).filter(([, all]) => !all.some(({ addr }) => shown.includes(addr)));
+    if (filtered.length < ports.length || others.some(([, all]) => all.length))
+      rows.push([
+        addressList({ ...server, addresses: Object.fromEntries(others) }),
+        badge("Not filtered", "warn"),
+        null,
+      ]);
     return (
       rows.length > 0 &&
-      card("Network access", table(["Port", "Security groups", ""], rows), link("Rules", ["network"]))
+      card("Network access", table(["Address", "Security groups", ""], rows), link("Rules", ["network"]))
     );
   }
   return session.embedded.routed && can("get_port") && can("get_security_group") && watched(signal, load, render);

@@ -32,7 +32,7 @@ export const rescueOf = (server) => `${server.id}.rescue`;
 /** The defaults give a way in: a password for the console, and a key if the server or the user has one. @param {Server} server */
 export async function rescueFields(server) {
   const [images, keys] = await Promise.all([loadImages(), loadKeys()]);
-  const hasOwnKey = server.key_name && server.user_id === session.user_id;
+  const hasOwnKey = server.user_id === session.user_id && keys.some(({ name }) => name === server.key_name);
   return [
     field("Image or ISO", select("rescue_image_ref", [["", "The server's own image"], ...byId(images)])),
     keyFields(keys, [["", server.key_name ? "The server's key" : "None"]], hasOwnKey ? "" : keys[0]?.name),

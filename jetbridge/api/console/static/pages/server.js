@@ -1,9 +1,10 @@
 // One server: details, devices, scheduling decisions, events, console log and XML.
 
-import { kindName } from "../components/devices.js";
 import { isPreemptible } from "../components/flavors.js";
+import { prefaceDialogs } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
 import { live, refreshAll, watched, whenChanged } from "../components/live.js";
+import { ownerName, ownerWarning } from "../components/owners.js";
 import { detail, happened } from "../components/sentences.js";
 import {
   badge,
@@ -28,9 +29,9 @@ import { actionBar } from "./server-actions.js";
 import { lastBackup } from "./server-backup.js";
 import { connectCard, consoleButton } from "./server-connect.js";
 import { deadlineNotice, limitButton } from "./server-deadline.js";
-import { gpusCard, guestNotices } from "./server-gpus.js";
+import { devicesCard, guestNotices } from "./server-gpus.js";
 import { idleNotice, loadTab } from "./server-load.js";
-import { accessCard } from "./server-network.js";
+import { accessCard, addressList } from "./server-network.js";
 import { repairNotices } from "./server-repair.js";
 import { readinessNotice, softwareCard } from "./server-software.js";
 import { causeOf, JOURNEY, stateNotices } from "./server-state.js";
@@ -60,12 +61,13 @@ export default function serverPage({ params: [id], query, signal }) {
     tab.abort();
     tab = new AbortController();
     const shown = AbortSignal.any([signal, tab.signal]);
+    prefaceDialogs(() => ownerWarning(extras), shown);
     const journey = can(JOURNEY) && h("a", { class: "button", href: href(["journeys", id]) }, "Journey");
     return [
       heading(server.name, {
         trail: [link("Servers", ["servers"])],
         badges: [statusBadge(server, waiting, extras), server.locked && badge("Locked", "quiet")],
-        text: server.description,
+        text: [extras && `Owner: ${ownerName(extras)}`, server.description].filter(Boolean).join(" · "),
         actions: [consoleButton(server), journey, actionBar(server, offers, extras?.sentence?.remedy)],
       }),
       stateNotices(page),
@@ -102,19 +104,21 @@ async function loadExtras(id) {
   const { name, copy, progress, sentence, login, login_name, gpu_state, guest_warnings, readiness, recipes } = server;
   const { cuda_version, pytorch_install } = server;
   const guest = { gpu_state, guest_warnings, readiness, recipes, cuda_version, pytorch_install };
-  return { id, name, copy, progress, sentence, login, login_name, ...guest };
+  return { id, name, copy, progress, sentence, login, login_name, user: server.user, is_own: server.is_own, ...guest };
 }
 
 /** Returns the latest action if it left a message. A boot may have succeeded on a second host. @param {string} id */
 async function loadLatest(id) {
   if (!can(TABS.events.rule)) return undefined;
   const [latest] = (await get(url(COMPUTE, "servers", id, "os-instance-actions"), { limit: 1 })).instanceActions;
-  return latest?.message && latest.action !== "create" ? latest : undefined;
+  const hasOwnNotice = ["set_time_limit", "idle_warning"].includes(latest?.action);
+  return latest?.message && latest.action !== "create" && !hasOwnNotice ? latest : undefined;
 }
 
 /** @param {Server} server @param {AbortSignal} signal @param {ServerExtras} [extras] */
 function overview(server, signal, extras) {
   const { flavor } = server;
+  const access = accessCard(server, signal);
   const details = facts({
     ID: mono(server.id),
     Flavor: [
@@ -125,7 +129,8 @@ function overview(server, signal, extras) {
     Image: server.image.id ? imageName(server.image.id) : "Boots from a volume",
     Host: hostLink(server),
     Zone: isOperator() && server["OS-EXT-AZ:availability_zone"],
-    Project: session.projects[server.tenant_id] ?? mono(server.tenant_id),
+    Project: server.tenant_id !== session.project_id && (session.projects[server.tenant_id] ?? mono(server.tenant_id)),
+    Address: !access && addressList(server),
     "Key pair": server.key_name,
     "Time limit": limitButton(server) || flavor.extra_specs?.["jetbridge:time_limit"],
     "Idle limit": flavor.extra_specs?.["jetbridge:idle_limit"],
@@ -136,36 +141,8 @@ function overview(server, signal, extras) {
   const devices = watched(
     signal,
     () => loadHoldings([server.id]),
-    (held) =>
-      held.length
-        ? table(
-            ["Model", ...(isOperator() ? ["Assigned as", "Address or UUID"] : []), "Since"],
-            held.map((each) => [
-              h("strong", "", each.host ? link(each.model, ["hosts", each.host, "devices", each.address]) : each.model),
-              ...(isOperator() ? [kindName(each.kind), mono(each.device_key)] : []),
-              time(each.started_at),
-            ]),
-          )
-        : empty(
-            "This server holds no device",
-            server["jetbridge:footprint"]
-              ? "It gets the GPUs of its flavor at its next normal start."
-              : "A server gets the devices of its flavor when it starts.",
-          ),
+    (held) => devicesCard(held, extras?.gpu_state),
   );
-  const networks = Object.entries(server.addresses).map(([name, all]) => [
-    name,
-    all.length
-      ? all.map((each) => h("div", "", mono(each.addr)))
-      : hint(
-          server.status === "ACTIVE"
-            ? "No address is known yet. Check the console log."
-            : "None while the guest is not running",
-        ),
-  ]);
-  const addresses = networks.length
-    ? table(["Network", "Address"], networks)
-    : empty("This server is on no network", "Attach one with openstack server add network.");
   return h(
     "div",
     "columns wide-left",
@@ -173,11 +150,9 @@ function overview(server, signal, extras) {
       "div",
       "stack",
       connectCard(server, signal, extras),
+      devices,
       softwareCard(server, extras),
-      card("Devices", devices),
-      gpusCard(extras?.gpu_state),
-      card("Addresses", addresses),
-      accessCard(server, signal),
+      access,
       volumesCard(server, signal),
       sharesCard(server, signal),
       cdsCard(server, signal),

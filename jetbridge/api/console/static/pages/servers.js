@@ -1,12 +1,15 @@
-// The list of servers.
+// The list of servers, which is a member's start page.
 
+import { firstStepsCard } from "../components/first-steps.js";
 import { deviceList, isPreemptible, launchButton } from "../components/flavors.js";
-import { filters, options } from "../components/forms.js";
+import { checkbox, filters, options } from "../components/forms.js";
+import { holdersCard } from "../components/holders.js";
 import { live } from "../components/live.js";
+import { loadOwners, ownerName } from "../components/owners.js";
 import { loadQueue } from "../components/queue.js";
 import { happened } from "../components/sentences.js";
 import { badge, card, empty, heading, hint, link, markerPager, PAGE, table } from "../components/ui.js";
-import { COMPUTE, CONSOLE, can, get, session } from "../lib/api.js";
+import { COMPUTE, CONSOLE, can, get, isOperator, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { elapsed, time, words } from "../lib/format.js";
 import { current } from "../lib/route.js";
@@ -74,25 +77,32 @@ export async function serversNamed(name, all_tenants = false) {
   return servers.filter((/** @type {Named} */ each) => each.name === name);
 }
 
+/** @param {Record<string, unknown>} query @returns {Promise<Server[]>} */
+const search = async (query) =>
+  (await get(`${COMPUTE}/servers/detail`, { ...query, limit: PAGE + 1, all_tenants: can(ALL_PROJECTS) })).servers;
+
+/** A member's own servers lead the first page, however many newer ones the project has. @param {Server[]} page @param {Record<string, unknown>} query */
+async function ownFirst(page, query) {
+  const { user_id } = session;
+  const own =
+    page.length > PAGE ? await search({ ...query, user_id }) : page.filter((each) => each.user_id === user_id);
+  return [...own.slice(0, PAGE), ...page.slice(0, PAGE).filter((each) => each.user_id !== user_id)];
+}
+
 async function load() {
-  const { q, status, host, marker } = Object.fromEntries(current().query);
-  const name = q && literal(q);
-  /** @type {{servers: Server[]}} */
-  const { servers } = await get(`${COMPUTE}/servers/detail`, {
-    name,
-    status,
-    host,
-    marker,
-    limit: PAGE + 1,
-    all_tenants: can(ALL_PROJECTS),
-  });
+  const { q, status, host, mine, marker } = Object.fromEntries(current().query);
+  const query = { name: q && literal(q), status, host, marker, user_id: mine && session.user_id };
+  const page = await search(query);
+  const servers = isOperator() || marker ? page.slice(0, PAGE) : await ownFirst(page, query);
   return {
+    page,
     servers,
+    owners: await loadOwners(servers.map((each) => each.id)),
     holdings: await loadHoldings(servers.map((each) => each.id)),
     loads: (await get(`${CONSOLE}/loads`, { servers: servers.map((each) => each.id).join() })).loads,
     waiting: await loadWaiting(servers),
     marker,
-    filtered: Boolean(q || status || host || marker),
+    filtered: Boolean(q || status || host || mine || marker),
   };
 }
 
@@ -115,6 +125,7 @@ export default function serversPage({ query, signal }) {
         query.get("status"),
       ),
     ),
+    checkbox("mine", "Only mine", query.has("mine")),
   ];
   const scope = can(ALL_PROJECTS) ? "All projects" : `Project ${session.project}`;
   return [
@@ -123,7 +134,9 @@ export default function serversPage({ query, signal }) {
       actions: [importButton(), launchButton()],
     }),
     overdueNotice(signal),
+    !isOperator() && firstStepsCard(signal),
     card(query.has("host") ? `On host ${query.get("host")}` : scope, list, filters(controls, list.refresh)),
+    !isOperator() && holdersCard(signal),
   ];
 }
 
@@ -151,19 +164,20 @@ function turnHints(server, waiting, turn) {
 }
 
 /** @param {Awaited<ReturnType<typeof load>>} data */
-function serverTable({ servers, holdings, loads, waiting, marker, filtered }) {
+function serverTable({ page, servers, owners, holdings, loads, waiting, marker, filtered }) {
   if (!servers.length)
     return filtered
       ? empty("No server matches", link("Clear the filters", ["servers"]))
       : empty("No servers yet", "Choose a flavor and an image to start the first one.", launchButton());
   const withHosts = can("os_compute_api:os-extended-server-attributes");
-  const rows = servers.slice(0, PAGE).map((server) => {
+  const rows = servers.map((server) => {
     const models = Map.groupBy(
       holdings.filter((each) => each.instance_uuid === server.id),
       (each) => each.model,
     );
     return [
       [h("strong", "", link(server.name, ["servers", server.id])), hint(server.description)],
+      ownerName(owners[server.id]),
       [statusBadge(server, waiting, loads[server.id]), turnHints(server, waiting, loads[server.id])],
       server.flavor.original_name,
       [
@@ -180,6 +194,7 @@ function serverTable({ servers, holdings, loads, waiting, marker, filtered }) {
     table(
       [
         "Name",
+        "Owner",
         "Status",
         "Flavor",
         "Devices",
@@ -190,6 +205,6 @@ function serverTable({ servers, holdings, loads, waiting, marker, filtered }) {
       ],
       rows,
     ),
-    markerPager(servers, marker),
+    markerPager(page, marker),
   ];
 }

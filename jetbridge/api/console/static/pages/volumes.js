@@ -3,6 +3,7 @@
 import { byId, changeButton, deleteButton, dialog, field, number, select } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
 import { live, messageOf, refreshAll } from "../components/live.js";
+import { ofOwner, serverChoices } from "../components/owners.js";
 import { actions, button, card, empty, heading, hint, link, mono, table, toast } from "../components/ui.js";
 import {
   ATTACH,
@@ -46,6 +47,7 @@ function render([volumes, { snapshots }, { servers }]) {
     `${volume.size} GiB`,
     volume.attachments.map(({ server_id, device }) => [
       link(nameOf(servers, server_id), ["servers", server_id]),
+      ofOwner(server_id),
       hint(mono(device)),
     ]),
     time(volume.created_at),
@@ -100,7 +102,7 @@ function volumeActions(volume, servers) {
       changeButton(
         "Attach",
         name,
-        () => field("Server", select("server", byId(servers))),
+        async () => field("Server", select("server", await serverChoices(servers))),
         ({ server }) => attach(server, id),
       ),
     status === "in-use" && volume.attachments.map(({ server_id }) => detachButton(server_id, id, name)),
