@@ -60,15 +60,15 @@ class Compute(NamedTuple):
     pytorch_install: str | None = None
 
 
-def compute_of(result: str | None) -> Compute:
+def compute_of(result: str | None, *, has_environment: bool = False) -> Compute:
     """Read the result of a check that has passed, such as ``cuda-13.2-sm80`` or ``rocm``."""
     if result == "rocm":
-        return Compute(None, _install_line("rocm7.2"))
+        return Compute(None, _install_line("rocm7.2", has_environment))
     if not (found := _CUDA_RESULT.fullmatch(result or "")):
         return Compute()
     major, minor, capability = map(int, found.groups())
     build = _pytorch_build(major, capability)
-    return Compute(f"{major}.{minor}", None if build is None else _install_line(build))
+    return Compute(f"{major}.{minor}", None if build is None else _install_line(build, has_environment))
 
 
 def _pytorch_build(cuda_major: int, capability: int) -> str | None:
@@ -82,10 +82,12 @@ def _pytorch_build(cuda_major: int, capability: int) -> str | None:
     return "cu128" if capability >= _SM_BLACKWELL else "cu126"
 
 
-def _install_line(build: str) -> str:
-    """Debian's and Ubuntu's pip install only into a virtual environment.
+def _install_line(build: str, has_environment: bool) -> str:
+    """Debian's and Ubuntu's pip install only into a virtual environment, so a guest without the shared one makes its own.
 
     The wheels have gigabytes. Debian 13's /tmp is in memory, and so is each file that pip before 23.3 adds to its cache.
     """
     index = f" --index-url {_PYTORCH_INDEX}/{build}" if build else ""
+    if has_environment:
+        return f"pip install torch{index}"
     return f"python3 -m venv ~/venv && TMPDIR=/var/tmp ~/venv/bin/pip --no-cache-dir install torch{index}"

@@ -11,7 +11,7 @@ from jetbridge.model import gpu_state
 from jetbridge.model.cuda import Compute, compute_of
 from jetbridge.model.gpu_state import GpuStatus
 from jetbridge.model.guest_warning import GuestWarning
-from jetbridge.model.recipe_report import BOOT, COMPILER, COMPUTE, DRIVER, UNFINISHED
+from jetbridge.model.recipe_report import BOOT, COMPILER, COMPUTE, DRIVER, PYTHON, UNFINISHED
 from jetbridge.model.recipes import GPU_DRIVER, JUPYTER_UNIT, NVIDIA, RECIPES, RECIPES_KEY, SCRIPT, requested
 from jetbridge.model.server import PowerState, Server, VmState
 
@@ -185,7 +185,8 @@ def compute(server: Server, recipes: Mapping[str, Status], gpu: GpuStatus | None
     """Return what the guest's check has found since its start, unless a GPU has failed since."""
     if gpu is not None and gpu.state in (gpu_state.State.UNUSABLE, gpu_state.State.NO_DRIVER):
         return Compute()
-    return compute_of(_driver_findings(server, recipes).get(COMPUTE))
+    findings = _driver_findings(server, recipes)
+    return compute_of(findings.get(COMPUTE), has_environment=PYTHON in findings)
 
 
 def driver_warnings(server: Server, project_id: str | None, recipes: Mapping[str, Status]) -> list[GuestWarning]:

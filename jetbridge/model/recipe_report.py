@@ -20,6 +20,8 @@ BOOT = "boot"
 """Is reported like a recipe: ``waiting`` until cloud-init has ended, and then ``done``."""
 COMPUTE, DRIVER, COMPILER = "compute", "driver", "compiler"
 """The driver recipe's findings: its passed check, why it took another driver, and that a compiler is missing."""
+PYTHON = "python"
+"""Is reported if the login user's shells, notebooks and jobs share a Python environment."""
 UNFINISHED = ("waiting", "running", "rebooting")
 GOOD = ("done", "no-gpu", "driver-removed")
 
@@ -76,7 +78,7 @@ def after_reading(report: RecipeReport, console: bytes, now: datetime) -> Recipe
         has_booted = _LOGIN_PROMPT in console or CLOUD_INIT_FINISHED.search(console) is not None
         return replace(report, is_silent=has_booted and not report.results)
     said = dict(word.split("=") for word in lines[-1].decode().split())
-    results = {name: said[name] for name in (BOOT, *RECIPES, COMPUTE, DRIVER, COMPILER) if name in said}
+    results = {name: said[name] for name in (BOOT, *RECIPES, COMPUTE, DRIVER, COMPILER, PYTHON) if name in said}
     read = replace(
         report, results=results, is_silent=False, login_name=plain_name(said.get("login")) or report.login_name
     )

@@ -62,6 +62,7 @@ as_user() { runuser -u "$login" -- "$@"; }
 . ./parts/default-user.sh
 . ./parts/packages.sh
 . ./parts/upgrades.sh
+. ./parts/python.sh
 . ./parts/gpu-driver.sh
 . ./parts/jupyter.sh
 . ./parts/waiting-jobs.sh
@@ -143,12 +144,14 @@ if [ -n "$is_replacing" ]; then
     case $named in *gpu-driver*) ;; *) named="gpu-driver$named" ;; esac
 fi
 
-mkdir -p "$results" "$kept" && cd / || exit
+note_new_guest
+mkdir -p "$results" && cd / || exit
 exec 9>"$root$script.lock"
 flock 9
 trap : INT HUP # these end only the recipe, which is then reported as failed
 login=$(find_login) status=0
 echo "$login" | grep -Ex '[A-Za-z0-9_.-]{1,32}' >"$root$script.login" && mv "$root$script.login" "$results/login"
+share_environment
 report boot 'done'
 [ -z "$is_boot" ] || resume_waiting_jobs
 for recipe in ${named:-$chosen}; do

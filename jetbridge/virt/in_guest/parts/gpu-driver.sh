@@ -151,7 +151,7 @@ recipe_gpu_driver() {
     [ -z "$amd" ] || check_rocm
     [ -z "$nvidia" ] || provide_nvidia
     rm -f "$kept/rebooted" "$kept/installing"
-    [ -z "$nvidia$amd" ] || provide_build_tools
+    [ -z "$nvidia$amd" ] || { provide_build_tools && provide_environment; }
     [ -z "$compute" ] || echo "$compute" >"$results/compute"
     finish 'done'
 }

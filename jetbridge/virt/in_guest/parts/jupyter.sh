@@ -1,6 +1,5 @@
 # The recipe that installs and starts JupyterLab.
 
-# The environment belongs to the user, so that a notebook can install packages. Root runs nothing from it.
 install_jupyter() {
     if ! python3 -c 'import ensurepip'; then
         command -v apt-get || finish unsupported
@@ -34,10 +33,9 @@ fail_to_start() {
 }
 
 recipe_jupyter() {
-    environment=$root/opt/jetbridge-jupyter
-    mkdir -p "$environment"
-    [ "$(stat -c %U "$environment")" = "$login" ] || chown -R "$login:" "$environment"
+    own_environment
     [ -x "$environment/bin/jupyter-lab" ] || install_jupyter
+    provide_environment
     [ -z "$future_card" ] || finish 'done'
     systemctl is-active --quiet "$jupyter_unit" || start_jupyter || fail_to_start
     for _ in $(seq 450); do
