@@ -3,6 +3,7 @@
 from typing_extensions import TypedDict
 
 from jetbridge.views.guests import GuestState
+from jetbridge.views.jobs import JobView
 from jetbridge.views.load import LoadSummary
 from jetbridge.views.sentences import SentenceView
 
@@ -65,6 +66,7 @@ class ServerActivity(LoadSummary, GuestState):
     """When a time limit or the end of a reservation stops the server."""
     sentence: SentenceView | None
     """Why it was stopped or has failed."""
+    job: JobView | None
 
 
 class ServerActivities(TypedDict):

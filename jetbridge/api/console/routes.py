@@ -16,6 +16,7 @@ from jetbridge.api.console.revision import revision_of
 from jetbridge.api.host_names import SHOW_HOST
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.guest_state import guest_states
+from jetbridge.api.jetbridge.jobs import job_view
 from jetbridge.api.jetbridge.load import summaries
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
@@ -226,9 +227,16 @@ def loads(
     sentences = {
         uuid: each.view() for uuid, each in server_sentences.of_servers(services, context, names, settled).items()
     }
+    jobs = {each.uuid: job_view(each.job) for each in visible if each.job}
     return {
         "loads": {
-            uuid: {**figures[uuid], **states[uuid], "deadline": deadlines[uuid], "sentence": sentences.get(uuid)}
+            uuid: {
+                **figures[uuid],
+                **states[uuid],
+                "deadline": deadlines[uuid],
+                "sentence": sentences.get(uuid),
+                "job": jobs.get(uuid),
+            }
             for uuid in figures
         }
     }

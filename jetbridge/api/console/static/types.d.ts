@@ -25,7 +25,7 @@ type Device = HostOtherDevice & Partial<Omit<HostPciDevice, keyof HostOtherDevic
 type Host = Omit<HostDetails, "devices"> & { devices: Device[] };
 type GuestState = Pick<
   ServerView,
-  "gpu_state" | "guest_warnings" | "readiness" | "recipes" | "cuda_version" | "pytorch_install"
+  "gpu_state" | "guest_warnings" | "readiness" | "recipes" | "cuda_version" | "pytorch_install" | "job"
 >;
 /** What a server's page shows beyond the Compute API's view. */
 type ServerExtras = GuestState &

@@ -7,6 +7,7 @@ import { loadKeys } from "../components/keys.js";
 import { live } from "../components/live.js";
 import { chosenGroups, groupBoxes, loadGroups } from "../components/network.js";
 import { keepPassword } from "../components/passwords.js";
+import { WAIT } from "../components/queue.js";
 import { loadRecipes, recipeFields, recipeProperties } from "../components/recipes.js";
 import { card, empty, heading, hint, link } from "../components/ui.js";
 import { COMPUTE, can, get, isOperator, OURS, send, session } from "../lib/api.js";
@@ -17,6 +18,7 @@ import { dryRun } from "./launch-dry-run.js";
 import { imageField } from "./launch-image.js";
 import { loginFields, userData } from "./launch-login.js";
 import { bootVolumes, loadStorage, storageCard, storageRequest } from "./launch-storage.js";
+import { commandField, jobRequest } from "./server-job.js";
 import { serversNamed } from "./servers.js";
 
 /** An admin can also choose the private flavors of other projects. @returns {Promise<Omit<LaunchOptions, "flavors"> & {flavors: import("./launch-image.js").Offer[]}>} */
@@ -26,9 +28,6 @@ async function loadOptions() {
   const withImages = (flavor) => offered.flavors.find((/** @type {Named} */ each) => each.id === flavor.id) ?? flavor;
   return { ...offered, flavors: all ? all.map(withImages) : offered.flavors };
 }
-
-/** The API leaves a hint that is no duration to filter plug-ins, so the form must catch a typo. */
-const WAIT = "0|([0-9]{1,4} ?[wdhms] ?)+";
 
 const load = () =>
   Promise.all([
@@ -144,6 +143,7 @@ function launchForm({ query, signal }, [offered, images, recipes, keys, storage,
         groupBoxes(groups, (group) => group.name === "default"),
       ]),
     field("Wait for busy GPUs (optional)", wait, waitHelp),
+    commandField("Job (optional)", false),
     field(
       "User data (optional)",
       h("textarea", { name: "user_data", rows: 4, placeholder: "#cloud-config", spellcheck: "false" }),
@@ -170,7 +170,7 @@ function launchForm({ query, signal }, [offered, images, recipes, keys, storage,
 
 /** @param {Record<string, string>} values @param {() => Promise<string | undefined>} keyName */
 async function launch(values, keyName) {
-  const { flavor, network, count, password, user_data, wait } = values;
+  const { flavor, network, count, password, user_data, wait, command } = values;
   const name = values.name.trim();
   if (Number(count) === 1 && (await serversNamed(name)).length)
     throw new Error(`The project already has a server named ${name}. Choose another name, or delete that server.`);
@@ -188,6 +188,7 @@ async function launch(values, keyName) {
       key_name: await keyName(),
     },
     "os:scheduler_hints": { ...hints, wait: wait?.trim() || undefined },
+    "jetbridge:job": command ? jobRequest(command) : undefined,
   });
   keepPassword(server.id, password);
   if (Number(count) > 1) location.assign(href(["servers"]));

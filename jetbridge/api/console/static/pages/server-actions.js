@@ -12,6 +12,7 @@ import { h } from "../lib/dom.js";
 import { duration, shortDuration } from "../lib/format.js";
 import { href } from "../lib/route.js";
 import { exportFields, exportServer } from "./server-backup.js";
+import { jobFields, submitJob } from "./server-job.js";
 import { given, keyFields, rescueFields, rescueOf } from "./server-repair.js";
 import { serversNamed } from "./servers.js";
 
@@ -84,6 +85,13 @@ const ACTIONS = {
     common: true,
     effect: "The guest boots with its CPUs and memory only, for example to copy results.",
     run: post("jetbridge:startWithoutGpus"),
+  },
+  "run-job": {
+    label: "Run a job",
+    prominent: true,
+    effect: "The server starts at its turn, runs the command, and gives its GPUs back. You get a notice of the result.",
+    run: submitJob,
+    fields: jobFields,
   },
   release: {
     label: "Release",

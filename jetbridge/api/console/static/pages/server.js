@@ -30,6 +30,7 @@ import { lastBackup } from "./server-backup.js";
 import { connectCard, consoleButton } from "./server-connect.js";
 import { deadlineNotice, limitButton } from "./server-deadline.js";
 import { devicesCard, guestNotices } from "./server-gpus.js";
+import { jobCard } from "./server-job.js";
 import { idleNotice, loadTab } from "./server-load.js";
 import { accessCard, addressList } from "./server-network.js";
 import { repairNotices } from "./server-repair.js";
@@ -102,8 +103,8 @@ async function loadExtras(id) {
   if (!can("jetbridge:servers:show")) return undefined;
   const { server } = await get(url(OURS, "servers", id));
   const { name, copy, progress, sentence, login, login_name, gpu_state, guest_warnings, readiness, recipes } = server;
-  const { cuda_version, pytorch_install } = server;
-  const guest = { gpu_state, guest_warnings, readiness, recipes, cuda_version, pytorch_install };
+  const { cuda_version, pytorch_install, job } = server;
+  const guest = { gpu_state, guest_warnings, readiness, recipes, cuda_version, pytorch_install, job };
   return { id, name, copy, progress, sentence, login, login_name, user: server.user, is_own: server.is_own, ...guest };
 }
 
@@ -149,6 +150,7 @@ function overview(server, signal, extras) {
     h(
       "div",
       "stack",
+      jobCard(server, signal, extras?.job),
       connectCard(server, signal, extras),
       devices,
       softwareCard(server, extras),

@@ -15,6 +15,7 @@ import { elapsed, time, words } from "../lib/format.js";
 import { current } from "../lib/route.js";
 import { importButton, overdueNotice } from "./server-backup.js";
 import { guestBadges } from "./server-gpus.js";
+import { jobBadge } from "./server-job.js";
 import { figure } from "./server-load.js";
 import { preparation } from "./server-software.js";
 
@@ -155,6 +156,7 @@ function loadCell(server, summary) {
 function turnHints(server, waiting, turn) {
   const entry = waiting.find((each) => each.server_id === server.id);
   return [
+    turn?.job && hint(jobBadge(turn.job)),
     entry && hint(`Number ${entry.position} in the queue`),
     entry?.expected_start && hint("Starts at about ", time(entry.expected_start)),
     turn?.sentence && hint(happened(turn.sentence)),
