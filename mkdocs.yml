@@ -18,6 +18,7 @@ nav:
       - tutorials/gpu-machine.md
   - Servers:
       - how-to/get-a-gpu.md
+      - how-to/jobs.md
       - how-to/images.md
       - how-to/reach-a-guest.md
       - how-to/recipes.md

@@ -10,6 +10,7 @@ import typer
 
 from jetbridge.cli.plain_help import with_plain_help
 from jetbridge.cli.shared.extras import has_service, require_service
+from jetbridge.cli.trailing_command import WithTrailingCommand
 
 
 class Panel(NamedTuple):
@@ -31,12 +32,12 @@ PANELS = (
             "list": "member.listing:list_servers",
             "ssh": "member.tunnels:ssh",
             "jupyter": "member.jupyter:jupyter",
+            "run": "member.jobs:run",
+            "logs": "member.jobs:logs",
             "stop": "member.start_stop:stop",
             "start": "member.start_stop:start",
             "delete": "member.delete:delete",
             "capacity": "member.quota:capacity",
-            "deadline": "member.deadline:deadline",
-            "change-flavor": "member.change_flavor:change_flavor",
             "notices": "admin.channels:notices",
         },
     ),
@@ -45,12 +46,13 @@ PANELS = (
         common={
             "who": "member.who:who",
             "queue": "member.queue:queue",
+            "deadline": "member.deadline:deadline",
+            "change-flavor": "member.change_flavor:change_flavor",
             "reservation": "member.reservations:reservation",
             "explain": "member.servers:explain",
             "forward": "member.tunnels:forward",
             "console": "member.serial_console:console",
             "rekey": "member.rescue_and_rekey:rekey",
-            "rescue": "member.rescue_and_rekey:rescue",
             "grow-disk": "member.grow_disk_and_cd:grow_disk",
             "quota": "member.quota:quota",
         },
@@ -62,6 +64,7 @@ PANELS = (
             "give": "member.give:give",
             "release": "member.start_stop:release",
             "unshelve": "member.start_stop:unshelve",
+            "rescue": "member.rescue_and_rekey:rescue",
             "unrescue": "member.rescue_and_rekey:unrescue",
             "shares": "member.shares:shares",
             "cd": "member.grow_disk_and_cd:cd",
@@ -141,6 +144,7 @@ _ALSO_REMOTE = ("doctor", "scan")
 """The commands in ``machine`` that only talk to the API if they are given --host."""
 
 _CONTEXT_SETTINGS = {"ssh": {"ignore_unknown_options": True}}  # they go to OpenSSH
+_PARSERS = {"launch": WithTrailingCommand, "run": WithTrailingCommand}
 
 HELP_OPTIONS = ["-h", "--help"]
 
@@ -181,7 +185,7 @@ def _build(name: str, place: str) -> Any:
     if isinstance(target, typer.Typer):
         parent.add_typer(target, name=name, hidden=name in _HIDDEN)
     else:
-        parent.command(name, context_settings=_CONTEXT_SETTINGS.get(name))(target)
+        parent.command(name, cls=_PARSERS.get(name), context_settings=_CONTEXT_SETTINGS.get(name))(target)
     return with_plain_help(typer.main.get_group(parent)).commands[name]
 
 

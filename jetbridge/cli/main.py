@@ -146,6 +146,8 @@ def _other_error(error: Exception) -> int:
         end = "" if text.endswith(("?", ".")) else "."
         if "unexpected extra argument" in text and command in slips.FOR_EXTRA_ARGUMENT:
             end += f" {slips.FOR_EXTRA_ARGUMENT[command]}"
+        if text.startswith("No such option") and command == "jetbridge run":
+            end += f" {slips.FOR_EXTRA_ARGUMENT[command]}"
         if text.startswith("No such command") and command in slips.FOR_SUBCOMMAND:
             end += f" {slips.FOR_SUBCOMMAND[command]}"
         return _fail(f"{text}{end} See `{command} --help`", int(getattr(error, "exit_code", USAGE)))

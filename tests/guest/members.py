@@ -66,6 +66,7 @@ def set_up(host, image):
         jetbridge init --yes --listen {ADDRESS}
         sed -i 's/^virt_type.*/virt_type = qemu/; /^device_spec/d' {CONFIG}
         printf '[compute]\ncpu_dedicated_set = 1\ncpu_shared_set = 0\n' >>{CONFIG}
+        printf '[recipes]\nnvidia_mirror = none\n' >>{CONFIG}
         systemctl enable --now jetbridge
         jetbridge image add {image} --name debian --public"""
     )

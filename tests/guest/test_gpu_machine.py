@@ -10,7 +10,6 @@ from lxml import etree
 from playwright.sync_api import expect, sync_playwright
 
 from jetbridge.image import tiny
-from lab.cache import PROJECT
 from lab.cloud_image import cloud_image
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from tests.console.steps import submit_password
@@ -19,7 +18,7 @@ from tests.guest.installed import Guest, Machine, until
 
 pytestmark = pytest.mark.timeout(2400)
 
-JOB = re.search(r"^ +(nohup .*)$", (PROJECT / "docs/how-to/get-a-gpu.md").read_text(), re.MULTILINE)[1]
+JOB = "nohup sh -c 'python3 train.py; sudo poweroff' >train.log 2>&1 &"
 WELCOME = "#cloud-config\nwrite_files: [{path: /etc/motd, content: Welcome}]\n"
 COUNT_BOOTS = "modprobe -a crc32c_generic ext4; mount /dev/vdb /mnt; echo >>/mnt/boots; echo boots: $(wc -l </mnt/boots); umount /mnt; ip -4 a"
 CANVAS_IS_NOT_BLANK = (
@@ -102,7 +101,7 @@ class TestDebian:
         assert vm.virsh("domstate --reason").strip() == "shut off (shutdown)"
 
 
-def test_the_job_of_the_members_guide_outlives_its_login_and_then_releases_the_server(machine, debian):
+def test_a_program_outlives_its_login_and_its_poweroff_releases_the_server(machine, debian):
     machine.shell("jetbridge launch train --flavor small --image debian")
     guest = guest_named(machine, "train")
     script = "import time; time.sleep(20); print('trained'); raise SystemExit(1)"

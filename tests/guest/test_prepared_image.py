@@ -4,16 +4,29 @@ prepared.py says what stands in for the card and its driver.
 """
 
 import json
+import shlex
 
 import pytest
 
-from jetbridge.model.recipes import NVIDIA
+from jetbridge.model.recipes import JUPYTER_PORT, JUPYTER_TOKEN, NVIDIA
 from lab.cache import LabError
 from lab.recipe_packages import FOLDER
+from tests.guest.manual_lines import GUIDE, TUTORIAL, line_of, write_torch_wheel
 from tests.guest.members import Laptop
 from tests.guest.prepared import LAUNCH, install, prepare_image
 
 pytestmark = [pytest.mark.timeout(7200), pytest.mark.in_order]
+
+# Runs train.py in a kernel that the guest's own JupyterLab has started.
+IN_A_NOTEBOOK = f"""import json, pathlib, urllib.request, jupyter_client
+token = pathlib.Path("{JUPYTER_TOKEN}")
+kernel = json.load(urllib.request.urlopen("http://127.0.0.1:{JUPYTER_PORT}/api/kernels?token=" + token.read_text(), b""))
+client = jupyter_client.BlockingKernelClient()
+client.load_connection_file(token.with_name("kernel-" + kernel["id"] + ".json"))
+client.start_channels()
+client.wait_for_ready(500)
+client.execute_interactive("import train", timeout=500)
+"""
 
 
 @pytest.fixture(scope="module")
@@ -86,3 +99,26 @@ def test_only_its_owner_can_log_in(machine, members):
     for account in ("debian", "root"):
         with pytest.raises(LabError, match="Permission denied"):
             ann.run(f"ssh -F /dev/null {options} {tunnel} {account}@train true")
+
+
+def test_the_manuals_pytorch_is_in_shells_and_notebooks(members):
+    ann = members[0]
+    assert "PyTorch: pip install torch" in (ann.home / "launch.log").read_text()
+    wheel = write_torch_wheel(ann.home)
+    ann.run(f"jetbridge ssh train -- 'cat >{FOLDER}/{wheel.name}' <{wheel}")
+
+    assert "Successfully installed torch" in ann.run(line_of(GUIDE, "jetbridge ssh train -- pip"))
+
+    (ann.home / "typed").write_text(f"{line_of(TUTORIAL, 'pip install')} &&\n{line_of(TUTORIAL, 'python -c')}\n")
+    assert ann.run("jetbridge ssh train <typed").endswith("stand-in 3\n")
+    ann.run("echo 'import torch; print(torch.__version__)' | jetbridge ssh train -- 'cat >train.py'")
+    assert ann.run(f"echo {shlex.quote(IN_A_NOTEBOOK)} | jetbridge ssh train -- python") == "0.1\n"
+
+
+def test_the_manuals_jobs_have_that_pytorch_and_a_colleague_reads_the_result(machine, members):
+    ann = members[0]
+    ann.run(line_of(GUIDE, "jetbridge stop"))
+    ann.run(line_of(GUIDE, "jetbridge run"))
+    ann.run("jetbridge logs train --wait", timeout=1800)
+    assert Laptop(machine, "amy", "ann").log_in().run(line_of(GUIDE, "jetbridge logs")) == "0.1\n"
+    assert ann.run(line_of(TUTORIAL, "jetbridge run").replace(" vm ", " train "), timeout=1800) == "0.1\n"

@@ -14,7 +14,7 @@ from tests.system.laptops import Site, Terminal
 from tests.system.reservations import reservation_settings
 from tests.system.turns import ONE_MACHINE
 
-REFUSING = ["stop {}", "delete {}", "ssh {}", "jupyter {}"]
+REFUSING = ["stop {}", "delete {}", "ssh {}", "jupyter {}", "run {} -- true", "logs {}"]
 READING = [
     "cd list {}",
     "deadline {}",

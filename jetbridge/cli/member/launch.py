@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Annotated, NamedTuple
 
 import typer
 
-from jetbridge.cli.member import launch_recipes, ssh_keys
+from jetbridge.cli.member import job_result, launch_recipes, ssh_keys
 from jetbridge.cli.member.delete import remove
 from jetbridge.cli.member.launch_choices import Choices, Gpu
 from jetbridge.cli.member.launch_recipes import RecipeFlags
@@ -51,12 +51,17 @@ class _Request(NamedTuple):
     recipes: RecipeFlags
     queue: str | None
     yes: bool
+    command: list[str] | None
 
 
 @with_service
 def launch(
     service: Service,
     name: Annotated[str, typer.Argument(metavar="NAME", help="A name of your choice.", show_default=False)],
+    command: Annotated[
+        list[str] | None,
+        typer.Argument(metavar="[-- COMMAND]", help="A job, as for `jetbridge run`. The server stops after it."),
+    ] = None,
     gpu: Gpu = None,
     image: Annotated[
         str | None,
@@ -77,6 +82,7 @@ def launch(
         ),
     ] = None,
     no_wait: Annotated[bool, typer.Option("--no-wait", help="Return as soon as the request is accepted.")] = False,
+    wait: job_result.Wait = False,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Ask nothing. This accepts no licence.")] = False,
     as_json: Json = False,
     user_data: Annotated[
@@ -121,17 +127,25 @@ def launch(
 
       jetbridge launch train --gpu A100:2 --jupyter --accept-licence
 
+      jetbridge launch check --wait -- nvidia-smi
+
     [bold]Exit codes[/bold]: 0 ready, 1 refused or failed, 2 you must choose, 130 interrupted.
     """
     public_key = ssh_keys.read_public_key(key_file) if key_file else None
     data = _read_user_data(user_data) if user_data else None
     recipes = RecipeFlags(driver, jupyter, accept_licence, yes)
-    request = _Request(name, gpu, flavor, image, network, public_key, key_name, data, recipes, queue, yes)
+    request = _Request(name, gpu, flavor, image, network, public_key, key_name, data, recipes, queue, yes, command)
     _check(request)
+    _check_waiting(request, wait=wait, no_wait=no_wait, until_running=until_running)
     client = service.connect()
     choices = Choices(client)
     is_new = not client.servers.ids_named(name)
     server = _create(client, choices, request) if is_new else _existing(client, choices, request)
+    if command:
+        if not is_new:
+            _require_same_job(client, server, command)
+        job_result.report_submitted(client, server["id"], name, wait=wait, as_json=as_json)
+        return
     if not is_new and launch_recipes.add_missing(client, server, choices, recipes):
         if as_json:
             print_json(client.servers.show(server["id"]))
@@ -171,6 +185,24 @@ def _check(request: _Request) -> None:
         raise CliError(f"invalid --queue {request.queue!r}: write 0 or {DURATION_SYNTAX}", USAGE)
     if request.public_key is not None and request.key_name is not None:
         raise CliError("give either --key-name or --key-file", USAGE)
+    if request.command:
+        job_result.check_command(request.command)
+
+
+def _check_waiting(request: _Request, *, wait: bool, no_wait: bool, until_running: bool) -> None:
+    if wait and (no_wait or until_running):
+        raise CliError("give --wait without --no-wait and --until-running", USAGE)
+    if request.command and until_running:
+        raise CliError("--until-running does not apply to a job. Leave it out, or give --wait", USAGE)
+
+
+def _require_same_job(client: Client, server: ServerView, command: list[str]) -> None:
+    """A repeated command goes on watching its job, and never submits a second one."""
+    job = client.jobs.show(server["id"])
+    if job is None or job["ended"] or job["command"] != command:
+        run = own_servers.command_for("run", server["name"])
+        raise CliError(f"that name is taken. `{run} -- COMMAND` runs a job on that server")
+    note(f"server {server['name']} has this job already, and keeps its settings")
 
 
 def _read_user_data(file: Path) -> str:
@@ -208,7 +240,7 @@ def _create(client: Client, choices: Choices, request: _Request) -> ServerView:
         if request.key_name is not None
         else ssh_keys.key_pair(client, request.public_key or ssh_keys.own_public_key(request.yes))
     ) as key_name:
-        uuid = client.servers.create(body | {"key_name": key_name}, hints=hints)
+        uuid = client.servers.create(body | {"key_name": key_name}, hints=hints, job=request.command or None)
     if client.servers.ids_named(request.name) != [uuid]:  # the API allows equal names
         remove(client, uuid)
         raise CliError(f"another server named {request.name} was created meanwhile. See `jetbridge list`")

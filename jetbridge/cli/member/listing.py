@@ -32,7 +32,8 @@ def list_servers(service: Service, as_json: Json = False) -> None:
 
     GPUS are those that a server holds now. At its DEADLINE, in your local
     time, it is stopped and keeps its disk. Below the table you see why a
-    server waits or was stopped, and your unread notices.
+    server waits or was stopped, and your unread notices. JOB is the state of
+    its latest job, with the exit code of one that failed.
 
     [bold]Examples[/bold]
 
@@ -47,6 +48,7 @@ def list_servers(service: Service, as_json: Json = False) -> None:
     if as_json:
         print_json([{**each, "state": state_of(each), "deadline": deadlines.get(each["id"])} for each in servers])
         return
+    has_jobs = any(each.get("job") for each in servers)
     rows = [
         (
             each["name"],
@@ -54,11 +56,12 @@ def list_servers(service: Service, as_json: Json = False) -> None:
             guest_state.gpus_with_cuda(each, own_servers.gpus_of(each)) or None,
             table_time(deadlines[each["id"]]) if each["id"] in deadlines else None,
             each["user"],
+            *([_job_state(each)] if has_jobs else []),
         )
         for each in servers
     ]
     empty = "Your project has no servers. `jetbridge launch NAME` creates one."
-    print_table(("NAME", "STATE", "GPUS", "DEADLINE", "OWNER"), rows, empty=empty)
+    print_table(("NAME", "STATE", "GPUS", "DEADLINE", "OWNER", *(["JOB"] if has_jobs else [])), rows, empty=empty)
     for each in servers:
         for remark in filter(None, (said(each["sentence"]), _about_gpus(each))):
             note(f"server {cell(each['name'])}: {remark}")
@@ -93,6 +96,13 @@ def _is_unreachable(server: ServerView) -> bool:
     """Return whether the recorded state may be wrong. A server that was stopped stays so."""
     code = server["sentence"]["code"] if server["sentence"] else None
     return code == "unavailable.host_down" and server["vm_state"] not in ("stopped", "error")
+
+
+def _job_state(server: ServerView) -> str | None:
+    job = server.get("job")
+    if not job:
+        return None
+    return f"failed ({job['exit_code']})" if job["state"] == "failed" else job["state"].replace("_", " ")
 
 
 def _about_gpus(server: ServerView) -> str:

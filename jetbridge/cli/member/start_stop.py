@@ -39,6 +39,7 @@ def stop(service: Service, name: own_servers.Name, as_json: Json = False, yes: Y
 
     Its files stay, and `jetbridge start` brings it back. Programs that run in
     it are ended. If the server waits for a start, it leaves the queue.
+    A job is cancelled.
     For someone else's server, it names the owner and asks first.
 
     [bold]Examples[/bold]
@@ -48,10 +49,15 @@ def stop(service: Service, name: own_servers.Name, as_json: Json = False, yes: Y
 
     client = service.connect()
     uuid = resolve(client, name, Others.INTERRUPT, yes=yes).id
+    job = client.servers.show(uuid).get("job")
+    has_job = job is not None and not job["ended"]
     try:
         server = watch.Watcher(client, uuid, "Its start is being cancelled.").leave_queue()
     except NeverStarted as error:
         delete = own_servers.command_for("delete", name)
+        if has_job:
+            _cancel_first_job(client, uuid, delete, as_json=as_json)
+            return
         raise CliError(f"{cell(error.message)}. `{delete}` takes it out of the queue") from None
     held = cell(own_servers.gpus_of(server)) or "CPUs and memory"
     if is_off(server) and not holds_resources(server):
@@ -71,9 +77,20 @@ def stop(service: Service, name: own_servers.Name, as_json: Json = False, yes: Y
     else:
         result = f"is stopped, and has given back its {held}" if held else "is stopped, and holds no GPU"
     typer.echo(f"Server {cell(server['name'])} {result}.")
+    if has_job and server["job"]:
+        typer.echo(cell(server["job"]["message"]))
     typer.echo(f"Its files stay. `{own_servers.command_for('start', name)}` brings it back.")
     if reserved_until:
         note(f"its reservation keeps that place for your project until {local_time(reserved_until)}")
+
+
+def _cancel_first_job(client: Client, uuid: str, delete: str, *, as_json: bool) -> None:
+    client.queue.cancel(uuid)
+    server = watch.Watcher(client, uuid).until_settled()
+    if as_json:
+        print_json(server)
+    else:
+        typer.echo(f"The job is cancelled. Server {cell(server['name'])} was never built, and `{delete}` removes it.")
 
 
 @with_service

@@ -1,0 +1,112 @@
+"""Checks a job's command, and follows a submitted job to its end. `run` and `launch` share this."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from jetbridge.cli.shared import watch
+from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.shared.output import cell, print_json
+from jetbridge.cli.shared.own_servers import command_for
+from jetbridge.cli.shared.sentences import is_waiting, said
+from jetbridge.client.waiting import BOOTING
+
+if TYPE_CHECKING:
+    from jetbridge.client.api import Client
+    from jetbridge.views.jobs import JobDetail
+    from jetbridge.views.servers import ServerView
+
+NO_EXIT_CODE = 125
+"""For a job that was interrupted or not run. `docker run` and `timeout` also use it for a failure of their own."""
+
+Wait = Annotated[
+    bool, typer.Option("--wait", help="Wait for the job, print the end of its log, and exit with its code.")
+]
+
+_SHELL_LINE = re.compile(r"\w+=|[^/]*\s|~|.*\s[-&|>]")
+
+
+def check_command(command: Sequence[str]) -> None:
+    """Refuse a line for a shell in place of a program. It would fail only at its turn, perhaps hours later."""
+    if not command[0]:
+        raise CliError("the job's program is empty. Name it after --, as in `-- python train.py`", USAGE)
+    if _SHELL_LINE.match(command[0]):
+        line = " ".join([command[0], *map(shlex.quote, command[1:])])
+        raise CliError(
+            f"{command[0]!r} is not a program's name, and no shell splits or expands a job's arguments."
+            f" For a shell, write: -- bash -c {cell(shlex.quote(line))}",
+            USAGE,
+        )
+
+
+def job_of(client: Client, uuid: str, key: str) -> JobDetail:
+    job = client.jobs.show(uuid)
+    if job is None:
+        raise CliError(f"server {cell(key)} has no job. `{command_for('run', key)} -- COMMAND` submits one", NOT_FOUND)
+    return job
+
+
+def report_submitted(client: Client, uuid: str, key: str, *, wait: bool, as_json: bool) -> None:
+    job = job_of(client, uuid, key)
+    if wait or job["state"] == "not_run":
+        wait_and_exit(client, uuid, key, job["id"], as_json=as_json)
+    elif as_json:
+        print_json(job)
+    else:
+        typer.echo(f"The job is submitted. Server {cell(key)} runs it at its turn, and then stops.")
+        typer.echo(f"  State:   jetbridge list\n  Output:  {command_for('logs', key)}")
+        typer.echo(f"  Cancel:  {command_for('stop', key)}")
+
+
+def wait_and_exit(client: Client, uuid: str, key: str, job_id: str, *, as_json: bool) -> None:
+    try:
+        _until_ended(client, uuid, job_id)
+    except KeyboardInterrupt:
+        typer.echo(err=True)
+        again, stop = command_for("logs", key), command_for("stop", key)
+        watch.tell(f"The job goes on. `{again} --wait` waits again, and `{stop}` cancels it.")
+        raise
+    job = job_of(client, uuid, key)
+    if job["id"] != job_id:
+        raise CliError("the job has ended, and a newer one has replaced it. See `jetbridge notices`", NO_EXIT_CODE)
+    print_result(job, as_json=as_json)
+    raise typer.Exit(NO_EXIT_CODE if job["exit_code"] is None else job["exit_code"])
+
+
+def print_result(job: JobDetail, *, as_json: bool) -> None:
+    """Only the log goes to standard output."""
+    if as_json:
+        print_json(job)
+        return
+    if job["log"]:
+        typer.echo(job["log"].removesuffix("\n"))
+    watch.tell(job["message"])
+
+
+def _until_ended(client: Client, uuid: str, job_id: str) -> None:
+    """Also wait for the stop that follows the job, so that a script can submit the next one."""
+    told = None
+    for server in watch.views(client, uuid):
+        job = server["job"]
+        if job is None or job["id"] != job_id or not job["holds_server"]:
+            return
+        if job["ended"] and server["vm_state"] == "error" and server["task_state"] is None:  # the stop has failed
+            return
+        step, text = _progress(server, "The job has ended, and its server stops." if job["ended"] else job["message"])
+        if step != told:
+            told = step
+            watch.tell(text)
+
+
+def _progress(server: ServerView, message: str) -> tuple[object, str]:
+    """Return what identifies the present step, and its text. An expected start moves too often to count as a step."""
+    if is_waiting(server) and (sentence := server["sentence"]):
+        return (sentence["code"], sentence["fields"].get("position")), said(sentence, advice=False)
+    if server["readiness"]["state"] in BOOTING:
+        message = server["readiness"]["message"]
+    return message, message

@@ -1,0 +1,125 @@
+"""jetbridge run and jetbridge logs: run a command at a server's turn, and read its output."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from jetbridge.cli.member import job_result
+from jetbridge.cli.member.tunnels import ssh_command
+from jetbridge.cli.shared import own_servers, watch
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.output import cell
+from jetbridge.cli.shared.own_servers import Others, resolve
+from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.model.job_report import GUEST_LOG, LOG_BYTES, log_text
+from jetbridge.model.time_limit import DURATION_SYNTAX
+from jetbridge.model.waiting import parse_wait
+
+if TYPE_CHECKING:
+    from jetbridge.client.api import Client
+
+
+@with_service
+def run(
+    service: Service,
+    name: own_servers.Name,
+    command: Annotated[
+        list[str], typer.Argument(metavar="-- COMMAND", help="A program in the server, and its arguments.")
+    ],
+    wait: job_result.Wait = False,
+    queue: Annotated[
+        str | None,
+        typer.Option(
+            metavar="DURATION",
+            help="If the GPU is busy, wait at most this long, such as 2h. 0 fails at once. Default: as long as allowed.",
+        ),
+    ] = None,
+    stay: Annotated[bool, typer.Option("--stay", help="Start only on the server's own host.")] = False,
+    as_json: Json = False,
+) -> None:
+    """Run a job at a server's turn, and then stop it.
+
+    The server must be yours, and stopped. When its GPU is ready, the command
+    runs once in your home folder, in a login shell. Then the server gives the
+    GPU back, and you get a notice. `jetbridge stop` cancels the job.
+
+    Arguments arrive as you type them. For pipes or variables, use bash -c.
+    Before any stop, the job gets SIGTERM and 45 seconds to save its work.
+
+    [bold]Examples[/bold]
+
+      jetbridge run train -- python train.py --epochs 10
+
+      jetbridge run train --wait -- bash -c 'cd project && make results'
+
+    [bold]Exit codes[/bold] with --wait: the job's own, or 125 if it has none.
+    """
+    job_result.check_command(command)
+    if queue is not None and parse_wait(queue) is None:
+        raise CliError(f"invalid --queue {queue!r}: write 0 or {DURATION_SYNTAX}", USAGE)
+    client = service.connect()
+    uuid = resolve(client, name, Others.REFUSE).id
+    _require_jobs(client, uuid)
+    client.jobs.submit(uuid, command, wait=queue, stay=stay)
+    job_result.report_submitted(client, uuid, name, wait=wait, as_json=as_json)
+
+
+@with_service
+def logs(service: Service, name: own_servers.Name, wait: job_result.Wait = False, as_json: Json = False) -> None:
+    """Show the end of a job's log, and its result.
+
+    After the job, this needs no GPU: the service keeps the last 16 KiB.
+    While the job runs, they are read through SSH. The whole log is
+    /var/log/jetbridge-job.log in the server.
+
+    [bold]Examples[/bold]
+
+      jetbridge logs train
+
+      jetbridge logs train --wait
+
+      jetbridge logs train --json | jq .exit_code
+    """
+    client = service.connect()
+    uuid = resolve(client, name, Others.REFUSE).id
+    _require_jobs(client, uuid)
+    job = job_result.job_of(client, uuid, name)
+    if wait:
+        job_result.wait_and_exit(client, uuid, name, job["id"], as_json=as_json)
+    if job["state"] == "running" and not as_json:
+        try:
+            job["log"] = _current_log(service, uuid)
+        except CliError as error:
+            job = job_result.job_of(client, uuid, name)
+            if not job["ended"]:
+                again = f"{own_servers.command_for('logs', name)} --wait"
+                error.headline = f"The job runs, but SSH could not read its log. `{again}` needs no SSH."
+                raise
+    job_result.print_result(job, as_json=as_json)
+    if job["ended"] and job["started_at"] and not as_json:
+        watch.tell(f"The whole log is {job['log_path']} in the server.")
+
+
+def _require_jobs(client: Client, uuid: str) -> None:
+    if "job" not in client.servers.show(uuid):
+        raise CliError("the service is too old to run jobs. Ask an admin to upgrade it")
+
+
+def _current_log(service: Service, uuid: str) -> str:
+    """Read the log's end in the guest. The limit also holds for a guest that sends more."""
+    import subprocess
+
+    argv, environment, _ = ssh_command(service, uuid)
+    command = [*argv, "-T", "-o", "LogLevel=ERROR", f"tail -c {LOG_BYTES} {GUEST_LOG}"]
+    with subprocess.Popen(
+        command, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT
+    ) as ssh:
+        output = ssh.stdout.read(2 * LOG_BYTES) if ssh.stdout else b""
+        if len(output) == 2 * LOG_BYTES:
+            ssh.kill()
+    if ssh.returncode:
+        raise CliError(cell(log_text(output[-500:]).strip()))
+    return log_text(output)

@@ -1,0 +1,92 @@
+"""`jetbridge run`, `logs` and `launch -- COMMAND`, with simulated guests."""
+
+import json
+
+import pytest
+
+from tests.system.cloud import running
+from tests.system.laptops import Site
+from tests.system.reservations import reservation_settings
+from tests.system.turns import ONE_MACHINE
+
+
+@pytest.fixture(scope="module")
+def shared_site(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("jobs")
+    with running(folder, ONE_MACHINE, reservation_settings(folder)) as cloud:
+        yield Site(cloud)
+
+
+@pytest.fixture
+def site(shared_site, capsys, monkeypatch, tmp_path):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    shared_site.capsys, shared_site.monkeypatch = capsys, monkeypatch
+    yield shared_site
+    shared_site.reset()
+
+
+def job(site):
+    return json.loads(site.type("logs", "train", "--json").out)
+
+
+def test_a_script_runs_jobs_in_a_row_and_gets_their_codes(site):
+    words = ["echo", "a b", "", "--json", "--", "--help", "$HOME"]
+    assert "is simulated" in site.type("launch", "train", "--wait", "--", *words).out
+    assert job(site)["command"] == words
+    assert "jetbridge run train" in site.type("launch", "train", "--", *words, code=1).err
+
+    assert json.loads(site.type("run", "train", "--wait", "--json", "--", "false", code=1).out)["state"] == "failed"
+    assert site.view("train")["footprint"] == "disks_only"
+    assert "failed (1)" in site.type("list").out
+    assert "is simulated" in site.type("logs", "train", user="ali").out
+    site.type("run", "train", "--", "true", user="ali", code=1)
+    site.type("logs", "train", user="bo", code=3)
+
+
+def test_stop_cancels_a_queued_job_and_a_running_one(site):
+    site.run(site.flavors["gpu.GPU"], "ana", name="train")
+    assert "JOB" not in site.type("list").out
+    assert "has no job" in site.type("logs", "train", code=3).err
+    assert "jetbridge stop train" in site.type("run", "train", "--", "true", code=1).err
+    site.type("stop", "train")
+    site.launch("other", user="bo")
+    site.type("run", "train", "--queue", "0", "--", "true", code=1)
+
+    assert "jetbridge logs train" in site.type("run", "train", "--", "true").out
+    assert "queued" in site.type("list").out
+    site.type("stop", "train")
+    assert "cancelled" in site.type("logs", "train", "--wait", code=125).err
+
+    site.type("run", "train", "--", "sleep", "infinity")
+    site.type("stop", "other", user="bo")
+    site.cloud.until(lambda: job(site)["state"] == "running", "the job runs")
+    assert "interrupted" in site.type("stop", "train").out
+    site.type("logs", "train", "--wait", code=125)
+
+
+def test_a_repeated_launch_keeps_its_queued_job_and_stop_cancels_that(site):
+    site.launch("other", user="bo")
+    first, second = (json.loads(site.type("launch", "train", "--json", "--", "true").out) for _ in range(2))
+    assert first["id"] == second["id"]
+    site.type("launch", "train", "--", "false", code=1)
+    assert "jetbridge delete train" in site.type("stop", "train").out
+    assert (job(site)["state"], job(site)["cause"]) == ("not_run", "cancelled")
+
+
+@pytest.mark.parametrize(
+    ("words", "advice"),
+    [
+        (["run", "train"], "COMMAND"),
+        (["run", "train", "python", "train.py", "--json"], "Write -- before"),
+        (["run", "train", "python", "--epochs", "3"], "Write -- before"),
+        (["run", "train", "--", "python train.py"], "bash -c 'python train.py'"),
+        (["run", "train", "--", "SEED=1", "python"], "bash -c 'SEED=1 python'"),
+        (["run", "train", "--queue", "soon", "--", "true"], "invalid --queue"),
+        (["launch", "train", "A100"], "--gpu MODEL"),
+        (["launch", "train", "--", ""], "is empty"),
+        (["launch", "train", "--wait", "--no-wait", "--", "true"], "without --no-wait"),
+    ],
+)
+def test_a_slip_is_refused_before_it_waits_for_a_turn(site, words, advice):
+    assert advice in site.type(*words, code=2).err
+    assert site.names() == []
