@@ -1709,6 +1709,7 @@ type ServerActivity = {
   guest_warnings: GuestWarningView[];
   deadline: string | null;
   sentence: SentenceView | null;
+  job: JobView | null;
 };
 
 type ServerDataRecord = {

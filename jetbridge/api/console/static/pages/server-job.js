@@ -86,11 +86,13 @@ function details(server, job) {
 export function jobCard(server, signal, job) {
   if (!job) return undefined;
   const isOwnProject = server.tenant_id === session.project_id;
-  const more = isOwnProject && live(
-    signal,
-    () => get(url(OURS, "servers", server.id, "job")),
-    (shown) => details(server, shown.job),
-    () => 0,
-  );
+  const more =
+    isOwnProject &&
+    live(
+      signal,
+      () => get(url(OURS, "servers", server.id, "job")),
+      (shown) => details(server, shown.job),
+      () => 0,
+    );
   return card("Job", h("div", "stack", h("p", "", withCommands(job.message)), more), jobBadge(job));
 }
