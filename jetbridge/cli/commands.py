@@ -53,7 +53,6 @@ PANELS = (
             "forward": "member.tunnels:forward",
             "console": "member.serial_console:console",
             "rekey": "member.rescue_and_rekey:rekey",
-            "grow-disk": "member.grow_disk_and_cd:grow_disk",
             "quota": "member.quota:quota",
         },
         rare={
@@ -67,6 +66,7 @@ PANELS = (
             "rescue": "member.rescue_and_rekey:rescue",
             "unrescue": "member.rescue_and_rekey:unrescue",
             "shares": "member.shares:shares",
+            "grow-disk": "member.grow_disk_and_cd:grow_disk",
             "cd": "member.grow_disk_and_cd:cd",
             "export": "member.export:export",
             "import": "member.export:import_",
