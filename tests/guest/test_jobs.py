@@ -90,7 +90,8 @@ def test_the_next_members_job_runs_in_turn_and_fails(members):
 
 def test_a_job_saves_a_file_at_its_time_limit(machine, members):
     ann, _ = members
-    ann.run(f"jetbridge run train -- python -c {shlex.quote(LONG_JOB)}")
+    behind_a_shell = ["sh", "-c", 'python -c "$0"; echo finished', LONG_JOB]  # SIGTERM ends that shell at once
+    ann.run(f"jetbridge run train -- {shlex.join(behind_a_shell)}")
     until(lambda: ann.run("jetbridge logs train") == "training\n", 1500, pause=20)
     (server,) = json.loads(ann.run("jetbridge list --json"))
 

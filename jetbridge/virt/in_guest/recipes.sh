@@ -127,7 +127,7 @@ boot) # The user data comes first, because it may set a mirror, a proxy or the a
     is_boot=yes
     shift
     ;;
-job-stopping) note_job_stopping; exit 0 ;;
+job-stopping) stop_job; exit 0 ;;
 job-ended) report_job_end; exit 0 ;;
 esac
 for word in "$@"; do

@@ -136,3 +136,15 @@ def test_a_report_is_bounded():
 def test_a_log_is_shown_as_text():
     log = b"\x1b[31mred\x1b[0m\r\n 1%\r99%\n\x1b]0;title\x07a\tb\x00\x1b\xc2\x9b\xff"
     assert log_text(log) == "red\n99%\na\tb   \ufffd"
+
+
+def test_a_stop_signals_each_process_and_waits_for_the_last(guest):
+    guest.start("true")
+    group = guest.write("sys/fs/cgroup/system.slice/jetbridge-job.service/cgroup.procs", "")
+    saving = f"sleep 0.2; echo saved >>var/log/jetbridge-job.log; : >{group}; exit"
+    worker = f"trap '{saving}' TERM; echo $$ >{group}; echo; for _ in $(seq 300); do sleep 0.1; done"
+    with subprocess.Popen(["sh", "-c", worker], cwd=guest.root, stdout=subprocess.PIPE) as process:
+        process.stdout.readline()
+        guest.execute("ExecStop", MAINPID="7")
+        guest.execute("ExecStopPost")
+    assert guest.result == JobReport("interrupted", log=b"saved\n")

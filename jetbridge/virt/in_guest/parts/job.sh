@@ -70,6 +70,7 @@ ExecStart=/bin/sh $job_folder/login
 ExecStop=+/bin/sh $root$script job-stopping
 ExecStopPost=+/bin/sh $root$script job-ended
 TimeoutStopSec=$job_save_seconds
+KillSignal=SIGKILL
 IgnoreSIGPIPE=no
 OOMPolicy=continue
 TasksMax=infinity
@@ -99,9 +100,26 @@ start_job() {
     fi
 }
 
-# systemd sets MAINPID only while the command still runs.
-note_job_stopping() {
-    [ -z "${MAINPID-}" ] || touch "$job_folder/interrupted"
+# Sets $processes, and fails if there are none. It starts no process, which would be in the list.
+find_job_processes() {
+    processes=
+    for groups in "$root/sys/fs/cgroup" "$root/sys/fs/cgroup/systemd"; do
+        file=$groups/system.slice/jetbridge-job.service/cgroup.procs
+        [ -e "$file" ] || continue
+        while read -r process; do
+            [ "$process" = $$ ] || processes="$processes $process"
+        done <"$file"
+    done
+    [ -n "$processes" ]
+}
+
+# Sends one SIGTERM, and waits for every process until the unit's timeout kills them. systemd's own stop would wait
+# only for the first, which may be a shell, and then send a second SIGTERM into the saving of a checkpoint.
+stop_job() {
+    [ -z "${MAINPID-}" ] || : >"$job_folder/interrupted" # systemd sets it only while the command still runs
+    # shellcheck disable=SC2086 # a list
+    ! find_job_processes || kill -TERM $processes
+    while find_job_processes; do sleep 1; done
 }
 
 # Prints the exit code as a shell would. For a killed command, systemd gives the signal's name.
