@@ -67,6 +67,11 @@ def row(page, text):
     return page.locator("tbody tr", has_text=text)
 
 
+def server_row(page, name):
+    """Return a row of the list of servers. The card that says who has the GPUs names them too."""
+    return page.locator("tbody tr", has=page.locator("td[data-label=Name]", has_text=name))
+
+
 def submit(page, label, fields=None):
     """Fill in the open dialog and press its button."""
     dialog = page.get_by_role("dialog")

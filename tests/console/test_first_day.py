@@ -16,6 +16,7 @@ from tests.console.steps import (
     confirm,
     link,
     row,
+    server_row,
     submit,
     submit_password,
     visit,
@@ -136,7 +137,7 @@ def test_an_admin_sets_up_and_invites_and_the_member_launches_a_server(page, mac
         expect(page.get_by_text(outcome)).to_be_visible()
     check_layout(page, "own-account")
     visit(page, machine, "servers")
-    expect(row(page, "notebook")).to_contain_text("2 × Tesla T4")
+    expect(server_row(page, "notebook")).to_contain_text("2 × Tesla T4")
 
     accept_invitation(page, invitation)
     expect(page.get_by_role("alert")).to_contain_text("Accept invitation failed")

@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 
 from jetbridge.virt.guest import hostdev_xml
 from tests.console.conftest import cloud_with_users
-from tests.console.steps import boot_as, check_layout, link, row, sign_in
+from tests.console.steps import boot_as, check_layout, link, server_row, sign_in
 from tests.system.cloud import fleet, gpu, host
 from tests.system.loads import REPORTS, Loads, state_line
 from tests.system.queues import gpus
@@ -18,7 +18,7 @@ def test_a_member_sees_each_gpus_state_with_the_next_step_and_a_warning(page, tm
         cloud.hypervisor("secret").detach_device(loads.guest(server)[1], hostdev_xml("0000:03:00.0", managed=True))
         loads.live(1, {server: state_line("nvidia,ok", "-,ok", "-,unmapped")}, minutes=1)
         sign_in(page, cloud, "member", "servers")
-        expect(row(page, "mine")).to_contain_text("1 warning")
+        expect(server_row(page, "mine")).to_contain_text("1 warning")
         check_layout(page, "servers-gpu-state")
         link(page, "Unusable").click()
         expect(page.locator(".notice.bad")).to_contain_text("1 of 3 GPUs is unusable")

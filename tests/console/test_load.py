@@ -3,7 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.console.conftest import PASSWORD, cloud_with_users
-from tests.console.steps import boot_as, check_layout, confirm, link, row, sign_in, visit
+from tests.console.steps import boot_as, check_layout, confirm, link, server_row, sign_in, visit
 from tests.system.cloud import fleet, gpu, host
 from tests.system.loads import BUSY, IDLE, IDLE_LIMIT, UNTIL_WARNED, Loads
 from tests.system.queues import gpus
@@ -35,7 +35,7 @@ def test_a_member_sees_gaps_busy_hours_and_the_warning_and_postpones_it(page, tm
         )
         assert others.json() == {"loads": {}}
         sign_in(page, cloud, "member", "servers")
-        expect(row(page, "mine")).to_contain_text("Warned")
+        expect(server_row(page, "mine")).to_contain_text("Warned")
         check_layout(page, "servers-idle")
         link(page, "GPU 0% · CPU 0%").click()
         expect(page.locator(".load-gpu polygon")).to_have_count(2)

@@ -20,7 +20,7 @@ from tests.console.steps import (
     confirm,
     launch,
     link,
-    row,
+    server_row,
     sign_in,
     submit,
     visit,
@@ -125,7 +125,7 @@ def test_the_defaults_give_a_key_a_password_and_the_driver_and_ask_for_its_licen
     expect(manual.value.locator("main h1")).to_be_visible()
     check_layout(manual.value, "manual")
     visit(page, cloud, "servers")
-    expect(row(page, "train")).to_contain_text("Stops at")
+    expect(server_row(page, "train")).to_contain_text("Stops at")
     check_layout(page, "member-servers")
 
 
@@ -217,7 +217,7 @@ def test_a_stop_names_its_cause_and_the_page_follows_the_gpu(page, cloud):
     cloud.advance(minutes=11)
     cloud.wait(server, "SHUTOFF")
     sign_in(page, cloud, "member", "servers")
-    expect(row(page, "mine")).to_contain_text("because its time limit was reached")
+    expect(server_row(page, "mine")).to_contain_text("because its time limit was reached")
     link(page, "mine").click()
     expect(page.locator(".notice strong")).to_contain_text("because its time limit was reached")
     expect(page.locator(".heading .button:visible")).to_have_text(["Start", "More actions"])
@@ -269,6 +269,6 @@ def test_the_demo_has_a_members_view(page, demo):
     page.goto(f"{demo.member_console}#/servers")
     expect(page.locator("td[data-label=Name] a")).to_have_text(["next-run", "pretrain"])
     expect(link(page, "Admin")).to_have_count(0)
-    expect(row(page, "next-run")).to_contain_text("Number 1 in the queue")
-    expect(row(page, "pretrain")).to_contain_text("Stops at")
+    expect(server_row(page, "next-run")).to_contain_text("Number 1 in the queue")
+    expect(server_row(page, "pretrain")).to_contain_text("Stops at")
     check_layout(page, "demo-member")

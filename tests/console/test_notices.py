@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from tests.console.steps import boot_as, button, check_layout, link, row, sign_in
+from tests.console.steps import boot_as, button, check_layout, link, row, server_row, sign_in
 from tests.system.moves import force_down
 from tests.system.queues import gpus, limit
 
@@ -41,8 +41,8 @@ def test_a_member_sees_that_the_host_of_a_running_server_is_down(page, cloud):
     force_down(cloud, host)
     try:
         sign_in(page, cloud, "member", "servers")
-        expect(row(page, "mine")).to_contain_text("Host down")
-        link(row(page, "mine"), "mine").click()
+        expect(server_row(page, "mine")).to_contain_text("Host down")
+        link(server_row(page, "mine"), "mine").click()
         expect(page.locator("main")).to_contain_text("The server's host is down. Ask an administrator.")
         expect(page.locator("main")).to_contain_text("Host down")
     finally:

@@ -22,8 +22,9 @@ def test_a_server_is_launched_followed_live_stopped_started_and_deleted(page, cl
     expect(page.locator(".timeline")).to_contain_text("Start the guest")
 
     link(page, "Open server").click()
-    expect(link(page, "Tesla T4")).to_have_count(2)
-    device = link(page, "Tesla T4").first.get_attribute("href").removeprefix("#/")
+    cards = page.locator("tr", has_text="2 × Tesla T4").get_by_role("link")
+    expect(cards).to_have_count(2)
+    device = cards.first.get_attribute("href").removeprefix("#/")
     for tab, text in (("Scheduling", "GPU gets 0000:3b:00.0"), ("XML", "<hostdev"), ("Events", "Create")):
         link(page, tab).click()
         expect(page.locator(".card", has_text=text)).to_be_visible()

@@ -94,8 +94,10 @@ def dan_sees_only_counts_and_ann_hears_of_the_wait(week, page):
     expect(week.bar).to_contain_text(re.compile("train.*wait"))
     expect(week.listed.locator("td[data-label=Owner]")).to_have_text(["ann (you)", "ann (you)", "amy"])
     check_layout(page, "week-start-page")
-    page.get_by_label("Only mine").check()
+    page.get_by_label("Owner").select_option(label="Only mine")
     expect(week.listed.locator("td[data-label=Name]")).to_have_text(["sweep", "train"])
+    page.get_by_label("Owner").select_option(label="Any owner")
+    expect(link(week.listed, "tune")).to_be_visible()
 
 
 def carol_stops_anns_server_and_ann_learns_who_did(week, page):

@@ -10,7 +10,7 @@ import { button, link, toast, withCommands } from "./ui.js";
 
 const NOTICES = `${OURS}/notices`;
 const SHOWN = 3;
-const ON_SERVER_PAGE = ["stop_warning", "stopped", "wait_failed", "unreachable", "job_ended"];
+const ON_SERVER_PAGE = ["stop_warning", "stopped", "wait_failed", "unreachable", "job_ended", "given"];
 
 /** @param {Record<string, unknown>} query @returns {Promise<NoticeView[]>} */
 export const loadNotices = async (query) => (await get(NOTICES, query)).notices;
@@ -32,7 +32,7 @@ export function noticeBar(signal) {
   return h("div", "notice-bar", list);
 }
 
-/** A server's page says by itself why it is off, and when its turn ends. @param {NoticeView} notice */
+/** A server's page says by itself whose it is, why it is off, and when its turn ends. @param {NoticeView} notice */
 function isOnPage({ server_id, kind, sentence }) {
   const isOpen = route().segments.join("/") === `servers/${server_id}`;
   return isOpen && (ON_SERVER_PAGE.includes(kind) || "until" in sentence.fields);

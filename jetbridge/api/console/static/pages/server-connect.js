@@ -87,8 +87,9 @@ function keyNotice({ key_name, status, user_id }, isOwnKey) {
   const remedy = "with New SSH key, under More actions.";
   if (status !== "ACTIVE") return undefined;
   if (!key_name) return notice("warn", "This server has no SSH key", `Add one ${remedy}`);
+  const wasPasted = /^key-[0-9a-f]{8}$/.test(key_name); // such a key has no key pair
   if (user_id === session.user_id)
-    return !isOwnKey && hint(`Its key is not one of your key pairs. You can add one ${remedy}`);
+    return !isOwnKey && !wasPasted && hint(`Its key is not one of your key pairs. You can add one ${remedy}`);
   return hint(`To log in, ask its owner, or add your key ${remedy}`);
 }
 

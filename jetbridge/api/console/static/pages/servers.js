@@ -2,7 +2,7 @@
 
 import { firstStepsCard } from "../components/first-steps.js";
 import { deviceList, isPreemptible, launchButton } from "../components/flavors.js";
-import { checkbox, filters, options } from "../components/forms.js";
+import { filters, options } from "../components/forms.js";
 import { holdersCard } from "../components/holders.js";
 import { live } from "../components/live.js";
 import { loadOwners, ownerName } from "../components/owners.js";
@@ -126,7 +126,17 @@ export default function serversPage({ query, signal }) {
         query.get("status"),
       ),
     ),
-    checkbox("mine", "Only mine", query.has("mine")),
+    h(
+      "select",
+      { name: "mine", "aria-label": "Owner" },
+      options(
+        [
+          ["", "Any owner"],
+          ["true", "Only mine"],
+        ],
+        query.get("mine"),
+      ),
+    ),
   ];
   const scope = can(ALL_PROJECTS) ? "All projects" : `Project ${session.project}`;
   return [
