@@ -31,7 +31,14 @@ from jetbridge.compute import (
 )
 from jetbridge.compute.archives import Archives
 from jetbridge.compute.audit import audit_message
-from jetbridge.compute.devices.base import Background, CleansDevices, FollowUp, WaitsForConnection, drivers_with
+from jetbridge.compute.devices.base import (
+    Background,
+    CleansDevices,
+    FollowUp,
+    HostView,
+    WaitsForConnection,
+    drivers_with,
+)
 from jetbridge.compute.group_notes import GroupNotes
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.host_checks import HostChecks
@@ -121,7 +128,7 @@ class ComputeAgent:
         self.providers.check()
         self._resume_cleaning(dead_owners, starting=not replaces_agent)
         failed = resume.resume_guests(self.host, self._runner) if may_resume else {}
-        reconcile(self.host, starting=not replaces_agent)
+        view = reconcile(self.host, starting=not replaces_agent)
         lost_disks.report(self.host)
         self._restore_report.refresh()
         self.host.connection.subscribe(self._on_event)
@@ -129,6 +136,8 @@ class ComputeAgent:
         self._start_cleaning()
         self._queue_report(self.providers.run)
         self._run_in_background(self._run_start_checks)
+        if view is not None:
+            self._watch_jobs(view)
         return failed
 
     def retry_resume(self, failed: resume.Failed) -> resume.Failed:
@@ -152,6 +161,11 @@ class ComputeAgent:
             placed = servers.of_host(conn, self.host.name)
         if logins.check(self.host, placed) | recipes.check_awaited(self.host, placed) | jobs.check(self.host, placed):
             self._run_later(f"consoles on {self.host.name}", logins.CHECK_SECONDS, partial(self._watch_consoles, watch))
+
+    def _watch_jobs(self, view: HostView) -> None:
+        """Take up the watch again, which a restart or an error has ended."""
+        if any(map(jobs.must_be_watched, view.servers.values())):
+            self._run_in_background(self._watch_consoles)
 
     def _run_start_checks(self) -> None:
         self._checks.run()
@@ -200,8 +214,7 @@ class ComputeAgent:
             self._queue_report(self.report)
             if view is not None:
                 self._load.run(view)
-                if any(each.job and each.job.is_in_guest for each in view.servers.values()):
-                    self._watch_consoles()  # a restart has ended the watch
+                self._watch_jobs(view)
         except JetbridgeError as error:
             logger.error("The periodic pass of host %s failed: %s", self.host.name, error)
         except Exception:

@@ -111,12 +111,8 @@ def _provide_scratch_disks(host: AgentHost, claim: Claim) -> None:
 
 
 def wants_config_drive(server: Server) -> bool:
-    return (
-        recipes.concern(server)
-        or server.job is not None
-        or bool(
-            server.config_drive or server.user_data or server.key_name or server.admin_password or server.login_offer
-        )
+    return recipes.concern(server) or bool(
+        server.config_drive or server.user_data or server.key_name or server.admin_password or server.login_offer
     )
 
 

@@ -42,6 +42,11 @@ def is_supported(host: AgentHost, server: Server) -> bool:
     return True
 
 
+def must_be_watched(server: Server) -> bool:
+    job = server.job
+    return job is not None and job.is_open and job.state is not JobState.QUEUED
+
+
 def before_start(host: AgentHost, context: RequestContext, server: Server) -> ServerJob | None:
     """Return the job as it is for this start. The job's own request delivers it or fails, and any other ends it."""
     host.follow_ups.add(FollowUp.CONSOLES)
@@ -79,11 +84,7 @@ def after_stop(host: AgentHost, context: RequestContext, seen: Server) -> Server
     server = store.server(host, seen.uuid)
     if server is None or (job := server.job) is None or not job.is_in_guest:
         return server.job if server else None
-    try:
-        report = _report(host, seen, job)
-    except JetbridgeError as error:  # the stop must go on
-        _warn(server, error)
-        report = JobReport(job_report.RUNNING)  # it may have begun, so it must not be delivered again
+    report = _last_report(host, seen, job)
     if report is None and job.is_due(context.request_id):
         return job
     with host.database.read() as conn:
@@ -92,9 +93,16 @@ def after_stop(host: AgentHost, context: RequestContext, seen: Server) -> Server
     return _record(host, server, report, next(causes, Cause.CRASH))
 
 
+def after_move(host: AgentHost, context: RequestContext, server: Server) -> None:
+    """End the job of a server that another request has given a new host or disk."""
+    if server.job is not None and server.job.request_id != context.request_id:
+        after_stop(host, context, server)
+        host.follow_ups.add(FollowUp.CONSOLES)
+
+
 def check(host: AgentHost, placed: Iterable[Server]) -> bool:
     """Record the guests' reports, and release the servers whose jobs have ended. Return whether any must be watched."""
-    watched = [each for each in placed if each.job and each.job.is_open and each.job.state is not JobState.QUEUED]
+    watched = [each for each in placed if must_be_watched(each)]
     for server in watched:
         if server.task_state is not None:
             continue
@@ -123,11 +131,11 @@ def _check(host: AgentHost, uuid: str) -> Operation | None:
 
 def _follow(host: AgentHost, server: Server, job: ServerJob) -> ServerJob | None:
     info = host.connection.domain_by_uuid(server.uuid)  # first, so that the log of a guest that is off is complete
-    report, ending = _report(host, server, job), None
     if info is None or info.state not in RUNNING:
-        ending = Cause.GUEST if info is not None and info.powered_off else Cause.CRASH
-    elif report is None:
-        ending = overdue_start(job, server.recipe_report, host.now())
+        cause = Cause.GUEST if info is not None and info.powered_off else Cause.CRASH
+        return _record(host, server, _last_report(host, server, job), cause)
+    report = _report(host, server, job)
+    ending = overdue_start(job, server.recipe_report, host.now()) if report is None else None
     if ending is None and after_report(job, report, Cause.GUEST, host.now()) == job:
         return job
     return _record(host, server, report, ending)
@@ -141,6 +149,15 @@ def _begin_release(host: AgentHost, uuid: str, conn: Connection) -> Operation | 
 def _report(host: AgentHost, server: Server, job: ServerJob) -> JobReport | None:
     lines = host.connection.console_lines(server.folder, f"{job_report.PREFIX} {job.id} ")
     return job_report.read_report(lines, job.id)
+
+
+def _last_report(host: AgentHost, server: Server, job: ServerJob) -> JobReport | None:
+    """Read the report of a guest that is off. An unreadable log must neither delay the release nor allow a second run."""
+    try:
+        return _report(host, server, job)
+    except JetbridgeError as error:
+        _warn(server, error)
+        return JobReport(job_report.RUNNING)
 
 
 def _record(host: AgentHost, server: Server, report: JobReport | None, ending: Cause | None) -> ServerJob | None:

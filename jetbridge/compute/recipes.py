@@ -79,8 +79,8 @@ def are_wanted(server: Server) -> bool:
 
 
 def concern(server: Server) -> bool:
-    """Return whether the server gets the script, or got it at its previous start."""
-    return are_wanted(server) or server.recipe_report is not None
+    """Return whether the server gets the script, or may have an earlier one on its drive."""
+    return are_wanted(server) or server.recipe_report is not None or server.job is not None
 
 
 def record_start(host: AgentHost, server: Server) -> None:

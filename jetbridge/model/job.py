@@ -122,7 +122,7 @@ def after_report(job: ServerJob, report: JobReport | None, cause: Cause, now: da
         return job
     if report.state == job_report.NOT_RUN:
         return replace(job, state=JobState.NOT_RUN, cause=report.cause, started_at=None, ended_at=now)
-    job = replace(job, state=JobState.RUNNING, started_at=job.started_at or now)
+    job = replace(job, state=JobState.RUNNING, started_at=job.started_at or now, cause=None)
     if report.state == job_report.EXITED:
         state = JobState.FAILED if report.exit_code else JobState.SUCCEEDED
         return replace(job, state=state, exit_code=report.exit_code, ended_at=now)
@@ -130,12 +130,13 @@ def after_report(job: ServerJob, report: JobReport | None, cause: Cause, now: da
 
 
 def cut_short(job: ServerJob, cause: Cause, now: datetime) -> ServerJob:
-    """End a job that has no result, and can no longer get one. A queued job keeps the cause of its host's refusal."""
+    """End a job that has no result, and can no longer get one. It keeps a cause that its start has noted."""
     if job.has_ended:
         return job
-    may_have_run = job.state is JobState.RUNNING or (job.is_in_guest and cause in _LOSE_THE_REPORT)
+    code = job.cause or cause.value
+    may_have_run = job.state is JobState.RUNNING or (job.is_in_guest and code in _LOSE_THE_REPORT)
     state = JobState.INTERRUPTED if may_have_run else JobState.NOT_RUN
-    return replace(job, state=state, cause=job.cause or cause.value, ended_at=now)
+    return replace(job, state=state, cause=code, ended_at=now)
 
 
 def overdue_start(job: ServerJob, boot: RecipeReport | None, now: datetime) -> Cause | None:

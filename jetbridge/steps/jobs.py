@@ -71,9 +71,12 @@ def action_ended(conn: Connection, seen: Server, operation: Operation) -> bool:
     cause = Cause.HOST_LOST if operation.step == "abandon" else cause_of(job, operation)
     if has_given_back or has_failed_build:
         _close(conn, server, cut_short(job, cause, utcnow()))
+        servers.update(conn, server.uuid, asker_id=None)  # the turn is over
         return is_own or details.caller.user in (*Eviction, GUEST_USER)
     if job.state is JobState.QUEUED:  # the server had kept its devices, and its host now releases it
         jobs.save(conn, server.uuid, cut_short(job, cause, utcnow()))
+    elif job.state is JobState.STARTING and is_own and details.error_host is not None:
+        jobs.save(conn, server.uuid, replace(job, cause=cause.value))  # its host ends it, unless the guest does run
     return False
 
 

@@ -66,6 +66,7 @@ class Driver:
         self._reservations = Reservations(cloud, self.admin, self.members, self.properties, self.counts)
         self._notices = Notices(cloud, self.counts)
         self._privacy = Privacy(cloud, self.counts)
+        self._jobs = self.members.jobs
         self._sentences = Sentences(cloud, self.counts)
         self._hurry = self._unmarked = self._lines_checked = 0
         self._had_dead_host = False
@@ -103,7 +104,10 @@ class Driver:
         self.properties.hurried, self._hurry = self._hurry > 0, max(self._hurry - 1, 0)
         if self.properties.hurried:
             self.properties.disturb()
+            self._jobs.forget_ended()
             return
+        self.properties.quiet()
+        self._jobs.check_ends(is_calm=self.properties.calm)
         self.properties.check()
         self.members.firmware.check()
         self._notices.check()
@@ -116,6 +120,7 @@ class Driver:
 
     def _check_safety(self) -> None:
         self._journals.check()
+        self._jobs.check_runs()
         check_always(self.cloud)
         self._check_single_writers()
 
@@ -287,6 +292,7 @@ class Driver:
         self._network.restoring()
         self._stop()
         running = self._running()
+        self._jobs.restoring()
         self.admin.restore()
         self._markers.displaced()
         self.members.firmware.seen.clear()

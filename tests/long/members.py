@@ -18,6 +18,7 @@ from tests.long.cloud import TeamCloud
 from tests.long.facts import Facts, Server
 from tests.long.firmware import MAY_CHANGE, Firmware
 from tests.long.fleet import ADMIN, FLAVORS, GENERATED, PROJECTS, Site, all_flavors
+from tests.long.jobs import Jobs
 from tests.long.oracle import Request
 from tests.long.properties import Properties
 from tests.long.volumes import VolumeUser
@@ -32,7 +33,7 @@ WEIGHTS = {
         30: "confirm revert unpause unshelve",
         20: "start",
         10: "stop release migrate unrescue",
-        5: "resize change-flavor",
+        5: "run-job resize change-flavor",
         3: "start-without-gpus cancel rescue",
         1.5: "shelve pause hard-reboot delete",
         2: "grow-disk change-cd change-shares give",
@@ -117,6 +118,7 @@ class Members:
         self._cloud, self._admin, self._properties = cloud, admin, properties
         self._markers, self._volumes, self._counts = markers, volumes, counts
         self.firmware = Firmware(cloud, counts)
+        self.jobs = Jobs(cloud, counts)
         self._numbers = count()
         self._deleted: set[str] = set()
 
@@ -286,6 +288,7 @@ class Members:
 
     def perform(self, user: str, server: Server, name: str, flavor: str | None = None) -> httpx.Response:
         """Send an action, and keep track of the data that it may destroy."""
+        self.jobs.forget_released()
         destroys = name in ("delete", "force-delete", "rebuild")
         marker = self._markers.written.pop(server.uuid, None) if destroys else None
         if name in ("delete", "force-delete", "cancel"):
@@ -319,6 +322,8 @@ class Members:
                 return "POST", f"{ours}/exports", {"volumes": not server.image_ref}
             case "replace-devices":
                 return "POST", f"{ours}/replace-devices", {}
+            case "run-job":
+                return "POST", f"{ours}/job", {"command": ["sleep", "infinity"]}
             case "extend":
                 return "POST", f"{ours}/deadline", {"extend": "1h"}
             case "grow-disk":

@@ -20,6 +20,7 @@ FORCED = {
     "idle-limit": "stopped.idle",
     "reservation": "stopped.reservation_end",
     "preemption": "stopped.preempted",
+    "job-end": "stopped.job",
     "guest": "stopped.guest",
 }
 ACTIONS = {

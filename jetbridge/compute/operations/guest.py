@@ -14,6 +14,7 @@ from jetbridge.compute import (
     domain,
     firmware,
     guest_warnings,
+    jobs,
     lost_disks,
     manual_edits,
     other_cards,
@@ -143,6 +144,8 @@ def spawn(host: AgentHost, job: Job) -> None:
             job.commit()  # raises if the step was abandoned while this host was unreachable
             domain.start_domain(host, job.context, claim, tries=power.START_TRIES)
 
+    if job.server.has_open_job:  # also if the guest stays off, as after an evacuation
+        jobs.after_move(host, job.context, job.server)
     assert job.current is not None
     is_restore = job.workflow.image is ImageRole.RECOVERED_DISK and job.details.disk_folder is None
     if is_restore and job.server.is_released and job.operation.step == "spawn":

@@ -1,0 +1,65 @@
+"""SIGKILL on a job's way from the request to the release. Its guest boots with it once, and does not outlive it."""
+
+import pytest
+
+from jetbridge.steps.observer import Moment
+from tests.kill.restarts import killed_at_each
+from tests.system.child import SENT, KillPoint
+from tests.system.cloud import fleet, gpu, host
+from tests.system.invariants import check_always
+from tests.system.jobs import Jobs, runs
+from tests.system.moves import Guest, check_agreement
+from tests.system.queues import gpus
+
+RELEASE = [KillPoint("stop-guest", Moment.RECORDED), KillPoint("give-back", Moment.CHANGED)]
+DELIVERED = KillPoint("create_config_drive", SENT)
+
+
+@pytest.fixture
+def site(killable):
+    killable.write_fleet(fleet(host("h1", [gpu(1)])))
+    killable.start()
+    return Jobs(killable)
+
+
+def killed(site, *points):
+    return killed_at_each(site.cloud, points, lambda: check_always(site.cloud))
+
+
+def check_end(site, server, outcome):
+    assert site.outcome(server) == outcome
+    assert "simulated" in site.job(server)["log"]
+    assert site.codes() == [f"job.{outcome[0]}"]
+    assert Guest(site.cloud, server).do("os-start") == "ACTIVE"
+    assert list(runs(site.cloud).values()) == [1]
+    check_agreement(site.cloud)
+
+
+def test_the_job_of_a_new_server_runs_once(site):
+    flavor = site.flavor(gpus(1))
+    with killed(site, KillPoint("start", Moment.RECORDED), DELIVERED, KillPoint("start", Moment.CHANGED), *RELEASE):
+        site.launch_job(flavor, "true")
+    check_end(site, site.cloud.only_server(), ("succeeded", None))
+
+
+def test_the_job_of_a_released_server_runs_once(site):
+    server = site.stopped(site.flavor(gpus(1)), config_drive=True)
+    with killed(
+        site, KillPoint("claim-again", Moment.CHANGED), DELIVERED, KillPoint("spawn", Moment.CHANGED), *RELEASE
+    ):
+        site.submit(server, "false")
+    check_end(site, server, ("failed", None))
+
+
+def test_a_cancelled_job_keeps_its_log(site):
+    server = site.sleeping(gpus(1))
+    with killed(site, KillPoint("shutdown_domain", SENT), KillPoint("stop-guest", Moment.CHANGED)):
+        site.act(server, "os-stop")
+    check_end(site, server, ("interrupted", "cancelled"))
+
+
+def test_a_reboot_does_not_repeat_the_job(site):
+    server = site.sleeping(gpus(1))
+    with killed(site, DELIVERED, KillPoint("reboot", Moment.CHANGED)):
+        site.act(server, "reboot", {"type": "SOFT"})
+    check_end(site, server, ("interrupted", "reboot"))

@@ -1,0 +1,154 @@
+"""Checks that no job runs twice and that no server outlives its job, from what the simulated hypervisors have seen."""
+
+from __future__ import annotations
+
+import json
+from collections import Counter
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+
+from jetbridge.virt.xml import parse_xml
+from tests.long.activities import activity
+from tests.long.cloud import TeamCloud
+from tests.long.facts import Facts
+from tests.long.fleet import HOSTS
+from tests.long.scene import Scene
+from tests.long.situations import situation
+from tests.system.jobs import job_path, print_result
+
+PATIENCE = (0, 4, 4, 61, 61)
+"""A host looks every 3 s. It first confirms a move, and retries a failed release after a minute."""
+
+
+@dataclass
+class Run:
+    """A boot with a job."""
+
+    job: str
+    host: str
+    server: str
+
+
+class Jobs:
+    def __init__(self, cloud: TeamCloud, counts: Counter[str]) -> None:
+        self._cloud, self._counts = cloud, counts
+        self._offsets: dict[str, int] = {}
+        self._begun: set[str] = set()
+        self._open: dict[str, Run] = {}
+        self._restored: set[str] = set()
+
+    def restoring(self) -> None:
+        """A restore stops nothing. It may also forget a job that is on a drive, which only a real guest's marker covers."""
+        self.check_runs()
+        self._restored |= {each.job for each in self._open.values()}
+        self._open.clear()
+
+    def check_runs(self) -> None:
+        for host in HOSTS:
+            path = self._cloud.state / "sim" / host / "journal.jsonl"
+            if not path.exists():
+                continue
+            with path.open("rb") as journal:
+                offset = self._offsets.get(host, 0)
+                journal.seek(offset if offset <= path.stat().st_size else 0)
+                lines = [line for line in journal if b'"run-job"' in line]
+                self._offsets[host] = journal.tell()
+            for entry in map(json.loads, lines):
+                if entry["job"] in self._restored:
+                    continue
+                assert entry["job"] not in self._begun, f"a guest has booted with a job again: {entry}"
+                self._begun.add(entry["job"])
+                self._open[entry["uuid"]] = Run(entry["job"], host, entry["uuid"])
+                self._counts["jobs run"] += 1
+
+    def check_ends(self, *, is_calm: bool) -> None:
+        """Wait for the release of each server whose job no longer runs. A fault may delay that."""
+        self.check_runs()
+        if not self._open:
+            return
+        for seconds in PATIENCE:
+            if seconds:
+                self._cloud.advance(seconds=seconds)
+                self._cloud.wait_quiet()
+            if not (idle := self._idle_servers()) or not is_calm:
+                return
+        raise AssertionError(f"these servers have outlived their jobs: {idle}")
+
+    def forget_released(self) -> None:
+        """Call this before a request that may start a server whose job is over."""
+        self.check_runs()
+        if self._open:
+            self._idle_servers()
+
+    def forget_ended(self) -> None:
+        """While requests overlap, a member may start a released server again before any check has seen it off."""
+        self.check_runs()
+        self._open = {uuid: run for uuid, run in self._open.items() if self._still_runs(run)}
+
+    def _idle_servers(self) -> list[object]:
+        facts, idle = Facts(self._cloud), []
+        for uuid, run in list(self._open.items()):
+            server = facts.servers.get(uuid)
+            if server and server.host and (not facts.hosts[server.host].up or self._still_runs(run)):
+                continue
+            if server and server.host and (self._live_xml(server.host, uuid) or not server.released):
+                idle.append(server)
+            else:
+                del self._open[uuid]
+                self._counts["servers released after a job"] += 1
+        return idle
+
+    def _live_xml(self, host: str, uuid: str) -> str | None:
+        return next((each.get("live_xml") for each in self._cloud.domains(host).values() if each["uuid"] == uuid), None)
+
+    def _still_runs(self, run: Run) -> bool:
+        xml = self._live_xml(run.host, run.server)
+        console = _console(xml).read_text() if xml and _console(xml).exists() else ""
+        return f"{run.job} running;" in console and f"{run.job} exited" not in console
+
+
+def _console(xml: str) -> Path:
+    return Path(parse_xml(xml).find("devices/serial/log").get("file"))
+
+
+def _end_job(exit_code: int, hypervisor, domain) -> None:
+    console = _console(hypervisor.domain_xml(domain.name))
+    for line in console.read_text().splitlines() if console.exists() else ():
+        if line.startswith("jetbridge-job:") and line.endswith(" running;"):
+            print_result(console, line.split()[1], f"exited {exit_code}", b"done")
+
+
+@activity(2)
+def a_member_runs_a_job(scene: Scene) -> None:
+    """The job then meets whatever happens to its server."""
+    servers = [each for each in scene.facts().servers.values() if each.vm_state in ("active", "stopped")]
+    if not servers or scene.properties.hurried:
+        return
+    server = scene.random.choice(servers)
+    scene.attempt(server, "stop")
+    scene.attempt(server, "run-job")
+    if scene.random.random() < 0.5:
+        scene.properties.check()
+        scene.members.act(scene.random.randrange(10**6), "generated", among=[server.uuid], evenly=True)
+
+
+@activity(1)
+def the_jobs_of_a_host_end(scene: Scene) -> None:
+    host = scene.random.choice(HOSTS)
+    if scene.facts().hosts[host].up:
+        scene.cloud.running_guests(host, partial(_end_job, scene.random.choice((0, 3))))()
+
+
+@situation(defaults=True)
+def three_members_leave_jobs_for_one_gpu(scene: Scene) -> None:
+    servers = [scene.released(user, "generated", on="h1") for user in ("ana", "bo", "cy")]
+    holder = scene.random.choice(scene.take_all_gpus("bo", "generated"))
+    for server, command in zip(servers, ("true", "false", "true"), strict=True):
+        scene.request(server.owner, "POST", job_path(server.uuid), {"command": [command]})
+        scene.must_wait(server)
+    scene.do(holder, "delete")
+    for _ in range(8):
+        scene.cloud.advance(seconds=30)
+        scene.facts()
+    assert [scene.cloud.get(job_path(each.uuid), each.owner)["job"]["exit_code"] for each in servers] == [0, 1, 0]
