@@ -133,7 +133,7 @@ def cut_short(job: ServerJob, cause: Cause, now: datetime) -> ServerJob:
     """End a job that has no result, and can no longer get one. It keeps a cause that its start has noted."""
     if job.has_ended:
         return job
-    code = job.cause or cause.value
+    code = cause.value if job.cause is None or cause is Cause.CANCELLED else job.cause
     may_have_run = job.state is JobState.RUNNING or (job.is_in_guest and code in _LOSE_THE_REPORT)
     state = JobState.INTERRUPTED if may_have_run else JobState.NOT_RUN
     return replace(job, state=state, cause=code, ended_at=now)

@@ -14,7 +14,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.failure import RESTORED, failure_code
 from jetbridge.model.notice import MIN_LEAD, NEVER_SEEN, Kind, for_owner
 from jetbridge.model.operation import Operation
-from jetbridge.model.server import Server
+from jetbridge.model.server import Server, VmState
 from jetbridge.model.time_limit import has_limit, limit_seconds
 from jetbridge.model.workflow import WAIT_EVENT, WORKFLOWS, Details, Workflow, is_deleting
 from jetbridge.sentences import Sentence
@@ -76,7 +76,8 @@ def state_observed(conn: Connection, before: Server, *, powered_off: bool) -> No
     if server.has_open_job and not causes.is_on(server):  # the job's notice follows
         return
     news = causes.of_guest(before, server, powered_off=powered_off)
-    if news and restore_holds.of_server(conn, server) is None:
+    ends_job = server.has_open_job and server.vm_state is VmState.STOPPED  # the job's notice follows
+    if news and not ends_job and restore_holds.of_server(conn, server) is None:
         may_flap = before.paused_on_full_disk or server.paused_on_full_disk
         occasion = news.sentence.code, f"{now:%F %H}" if may_flap else now
         notices.add(conn, for_owner(server, news.kind, news.sentence.with_fields(at=now), now, *occasion))
