@@ -76,8 +76,8 @@ def newest(
     return [_notice(row) for row in conn.execute(query.order_by(_n.id.desc()).limit(limit))]
 
 
-def of_server(conn: Connection, server: Server, kinds: Collection[Kind]) -> list[Notice]:
-    chosen = _n.project_id == server.project_id, _n.subject == server.uuid, one_of(_n.kind, kinds)
+def of_server(conn: Connection, server: Server) -> list[Notice]:
+    chosen = _n.project_id == server.project_id, _n.subject == server.uuid
     return [_notice(row) for row in conn.execute(sa.select(notices).where(*chosen).order_by(_n.id))]
 
 

@@ -126,7 +126,8 @@ def _of_person(server: Server, details: Details) -> News | None:
         return None  # the request has told both owners
     if action in STOPS:
         return News(Kind.STOPPED, _stop(server, details))
-    sentence = Sentence.of("changed.server", action=action, maintenance=is_drain)
+    lost_disk = action == states.EVACUATE.name and details.disk_left_behind and not server.flavor.volume_backed
+    sentence = Sentence.of("changed.server", action=action, maintenance=is_drain, lost_disk=lost_disk)
     if action in (*STARTS, states.UNPAUSE.name):
         return News(Kind.STARTED, sentence)
     if action in _RESTARTS and details.was_on and is_on(server):

@@ -26,6 +26,7 @@ DEEDS = {
     "extend_volume": "enlarged a volume of the server",
     "growDisk": "enlarged the server's disk",
     "changeFlavor": "changed the server's flavor",
+    "replaceDevices": "replaced the server's faulty devices",
     "changeCd": "changed the server's CDs",
     "changeShares": "changed the server's shared folders",
     "upgradeHardware": "changed the server's virtual hardware",
@@ -46,6 +47,7 @@ _FOR_OWNERS = {
     "changed.server": Words(
         _WHO + " [{action:deed}|changed the server][ to {new_name}| to {state}][ for maintenance{maintenance:if}]"
         "[ at {at:time}][, which restarted it{restarted:if}][. It may run until {until:time}]"
+        "[. Its disk could not follow, so it has a new one from its image{lost_disk:if}]"
     ),
     "changed.owner": Words(
         _WHO + " gave the server to {owner}[ at {at:time}]. It keeps its SSH keys, and `jetbridge rekey` adds a new one"

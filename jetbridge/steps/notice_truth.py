@@ -116,7 +116,7 @@ def _describes(conn: Connection, notice: Notice, server: Server, now: datetime) 
         return False
     if notice.kind not in (Kind.STARTED, Kind.CHANGED):
         return True
-    if (action := notice.fields.get("action")) in ("lock", "unlock"):
+    if (action := str(notice.fields.get("action"))) in ("lock", "unlock"):
         return server.locked == (action == "lock")
     if "until" in notice.fields:
         return _says(notice, "until", stop_warnings.end_of_turn(conn, server, now))

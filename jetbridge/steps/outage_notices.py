@@ -9,6 +9,7 @@ from jetbridge.db import notices, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
+from jetbridge.model import states
 from jetbridge.model.causes import is_on
 from jetbridge.model.notice import Kind, Notice, for_owner
 from jetbridge.model.server import Server, TaskState
@@ -46,10 +47,10 @@ def _review_server(uuid: str, down_time: int, conn: Connection) -> None:
 
 def _has_later_news(conn: Connection, server: Server, outage: Notice) -> bool:
     """Return whether the server was found stopped, was resumed or is evacuated, which says more than the host's return."""
-    kinds = (Kind.STARTED, Kind.STOPPED, Kind.RESTARTED)
-    return server.task_state is TaskState.REBUILDING or any(
-        each.id > outage.id for each in notices.of_server(conn, server, kinds)
-    )
+    later = [each for each in notices.of_server(conn, server) if each.id > outage.id]
+    is_moved = any(each.fields.get("action") == states.EVACUATE.name for each in later)
+    has_new_state = any(each.kind in (Kind.STARTED, Kind.STOPPED, Kind.RESTARTED, Kind.JOB_ENDED) for each in later)
+    return is_moved or has_new_state or server.task_state is TaskState.REBUILDING
 
 
 def _is_affected(server: Server) -> bool:

@@ -62,6 +62,7 @@ class Teams:
     def delete_all(self):
         for server in self.ok("GET", "/servers?all_tenants=1")["servers"]:
             self.delete(server)
+        self.cloud.execute_sql("DELETE FROM notices WHERE kind = 'deleted'")  # or the next test's lists show them
 
     def limit(self, project="vision", **limits):
         self.ok("PUT", f"/jetbridge/v1/quotas/{project}", {"limits": limits})

@@ -14,7 +14,7 @@ from tests.system.notices import NOTICES
 from tests.system.queues import PREEMPTIBLE, RELEASE, WAIT, gpus, limit
 from tests.system.reservations import in_hours, reservation_settings
 from tests.system.sending import Sending
-from tests.system.teams import VISION
+from tests.system.teams import VISION, host_of
 
 pytestmark = pytest.mark.all_in_one
 ONE_GPU = fleet(host("h1", [gpu(1)]))
@@ -209,6 +209,19 @@ def test_a_drain_is_one_restart_and_no_news_for_a_stopped_server(launch, tmp_pat
     site.rest()
     assert site.told() == ["An administrator moved the server to another host for maintenance"]
     assert [each["kind"] for each in site.notices(current=True)] == ["restarted"]
+
+
+@pytest.mark.slow
+def test_an_evacuation_ends_the_outage_and_says_that_the_disk_is_lost(launch, tmp_path):
+    site = Team(launch(fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])), reservation_settings(tmp_path)))
+    server = site.run(site.flavor(gpus(1)))
+    site.set_service(host_of(site.cloud.show(server)), forced_down=True)
+    site.check_faults()
+    site.do("admin", server, "evacuate", {})
+    site.check_faults()
+    outage, move = site.notices()
+    assert (outage["current"], move["current"]) == (False, True)
+    assert "Its disk could not follow" in move["sentence"]["text"]
 
 
 @pytest.mark.slow

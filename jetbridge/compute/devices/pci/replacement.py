@@ -14,6 +14,7 @@ from jetbridge.compute.devices.pci.one_time_use import needs_cleaning
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import pci_devices
 from jetbridge.errors import Conflict
+from jetbridge.model import states
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.pci.choice import suspects_last
@@ -24,6 +25,7 @@ from jetbridge.pci.pool import Pool, pools_of
 from jetbridge.pci.report import identity_mismatch
 from jetbridge.pci.request import PciRequest, ProviderChoice
 from jetbridge.placement.groups import groups_of
+from jetbridge.steps import notice_events
 
 Exchange = list[tuple[str | None, str | None]]
 
@@ -53,6 +55,7 @@ def replace_devices(host: AgentHost, context: RequestContext, claim: Claim) -> E
         # An owned device without a provider makes the next report move its allocation, even after a crash.
         pci_devices.save(tx.conn, map(_without_provider, new), now=host.now())
         assignment.allocate(host, tx, claim)
+        notice_events.server_changed(tx.conn, context, claim.server, states.REPLACE_DEVICES.name)
         tx.follow_ups.add(FollowUp.INVENTORY)
         return list(zip_longest(addresses, (device.address for device in new)))
 
