@@ -39,6 +39,22 @@ def test_mail_follows_a_users_roles_and_ends_with_the_user(openstack):
     assert readable() == []
 
 
+def test_a_notice_goes_to_the_project_once_its_owner_has_left(openstack):
+    keystone = openstack.api("admin", "keystone")
+    project, owner, colleague = (
+        openstack.create("admin", "keystone", noun, name=unique(noun), domain_id="default")["id"]
+        for noun in ("project", "user", "user")
+    )
+    [role] = keystone.get("/roles?name=member").json()["roles"]
+    for user in (owner, colleague):
+        keystone.put(f"/projects/{project}/users/{user}/roles/{role['id']}")
+    notice = Notice("1", Kind.STOPPED, "s", "s", "stopped.idle", {}, datetime.min, project, owner)
+    members = Members(Authenticator.from_settings(settings_for(openstack)))
+    assert members.recipients([notice]) == {notice.id: {owner}}
+    keystone.delete(f"/users/{owner}")
+    assert colleague in members.recipients([notice])[notice.id]
+
+
 def test_a_service_user_that_cannot_read_roles_is_named(openstack):
     settings = settings_for(openstack, keystone_authtoken_username="only-service")
     with pytest.raises(ServiceUnavailable, match="Give it the role admin"):

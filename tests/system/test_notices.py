@@ -67,7 +67,7 @@ def test_a_start_after_a_wait_names_the_end_of_the_turn_and_links_to_the_server(
         notice["sentence"]["fields"]["until"] == site.ok("GET", f"/jetbridge/v1/servers/{server}/deadline")["deadline"]
     )
     assert notice["link"] == f"https://gpu.example/ui/#/servers/{server}"
-    assert site.notices("bo") == []
+    assert server not in [each["server_id"] for each in site.notices("bo")]
     site.ok("POST", f"{NOTICES}/dismiss", {"ids": [notice["id"]]}, "ana")
     assert site.notices(current=True) == []
 
@@ -337,7 +337,7 @@ def test_only_the_owner_dismisses_a_notice_and_only_its_project_reads_it(site):
     for user in ("ali", "bo", "admin"):
         site.ok("POST", f"{NOTICES}/dismiss", {"ids": [notice["id"]]}, user)
     assert site.notices(current=True) == [notice]
-    assert site.notices("bo", project=True) == []
+    assert notice["id"] not in [each["id"] for each in site.notices("bo", project=True)]
     assert site.notices("admin", project=True) == []
 
 

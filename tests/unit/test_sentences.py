@@ -50,7 +50,7 @@ def test_a_terminal_shows_local_time_with_its_zone():
 def test_every_code_gives_one_short_sentence_without_jargon(code):
     sentence = Sentence(code, all_fields(WORDS[code].template))
     text = sentence.with_fields(remedy="").text()
-    assert text != Sentence(f"{sentence.family}.unknown").text() or code == "refused.other"
+    assert text != Sentence(f"{sentence.family}.undeclared").text() or code == "refused.other"
     assert re.fullmatch(r"[A-Z][^\[\]{}|]+\.", text)
     assert len(text.split()) <= 40
     assert not jargon(text)
