@@ -168,7 +168,7 @@ def remove(service: Service, name: Name) -> None:
 
 def problems(health: ChannelHealth) -> Iterator[str]:
     """Describe what is wrong with a channel."""
-    if health["error"]:
+    if health["failing_since"]:
         yield f"failing since {local_time(health['failing_since'])}: {health['error']}"
     if health["refused"]:
         yield f"{counted(health['refused'], 'notice')} to retry: {health['refusal']}"

@@ -107,7 +107,7 @@ def _print_invitation(invited: InvitedUser, as_json: bool) -> None:
     from jetbridge.client.proxies import is_local
     from jetbridge.formats.invitation import Invitation
 
-    url, expiry = invited["invitation"]["url"], local_time(invited["invitation"]["expires_at"])
+    url, expiry = invited["invitation"]["url"], invited["invitation"]["expires_at"]
     if is_local(urlsplit(url).hostname or ""):
         warn("the invitation works only on the service's machine. `jetbridge init --listen ADDRESS` allows others")
     if as_json:
@@ -118,7 +118,8 @@ def _print_invitation(invited: InvitedUser, as_json: bool) -> None:
         if command := install_command(invitation.base_url, invitation.fingerprint):
             note("this line installs the client without a browser. On Windows, write `py` for `python3`")
             typer.echo(command, err=True)
-    note(f"send this URL privately. It works once, until {expiry}, in a browser or with `jetbridge login 'URL'`")
+    until = f", until {local_time(expiry)}" if expiry else ""
+    note(f"send this URL privately. It works once{until}, in a browser or with `jetbridge login 'URL'`")
     typer.echo(url)
 
 

@@ -17,7 +17,7 @@ from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.own_servers import Others, Server, resolve
 from jetbridge.cli.shared.sentences import said
 from jetbridge.cli.shared.service import Service, with_service
-from jetbridge.cli.shared.times import local_time
+from jetbridge.cli.shared.times import local_time, with_local_times
 from jetbridge.findings import Finding
 from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES, counted
 
@@ -169,7 +169,7 @@ def explain(
 
     out = console()
     for line, style in explanation(result):
-        out.print(line, style=style or None, markup=False)
+        out.print(with_local_times(line), style=style or None, markup=False)
 
 
 def explanation(result: ServerExplanation) -> Sequence[tuple[str, str]]:

@@ -10,6 +10,7 @@ import typer
 
 from jetbridge.cli.shared.failures import FAILURE
 from jetbridge.cli.shared.output import cell, console, print_json
+from jetbridge.cli.shared.times import with_local_times
 from jetbridge.findings import ERROR, INFO, WARNING, Finding, Severity
 from jetbridge.reasons import counted
 
@@ -33,12 +34,13 @@ def print_findings(findings: Iterable[Finding]) -> None:
 
     out = console()
     for each in findings:
+        cause, fix = with_local_times(cell(each.cause)), with_local_times(cell(each.fix))
         severity = (str(each.severity), _COLOURS[each.severity])
         out.print(
-            Text.assemble((cell(each.location), "bold"), ": ", severity, f": {cell(each.cause)} [{each.code}]"),
+            Text.assemble((cell(each.location), "bold"), ": ", severity, f": {cause} [{each.code}]"),
             soft_wrap=True,
         )
-        out.print(Text(f"    fix: {cell(each.fix)}"), soft_wrap=True)
+        out.print(Text(f"    fix: {fix}"), soft_wrap=True)
 
 
 def exit_on_error(findings: Sequence[Finding]) -> None:
