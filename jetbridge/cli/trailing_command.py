@@ -13,7 +13,7 @@ class WithTrailingCommand(TyperCommand):
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
         after_hyphens = len(args) - args.index("--") - 1 if "--" in args else 0
         rest = super().parse_args(ctx, args)
-        command = ctx.params.get("command") or ()
+        command = ctx.params.get("command") or []
         if len(command) > after_hyphens and not ctx.resilient_parsing:
             ctx.fail(f"Got unexpected extra argument ({command[0]})")
         return rest
