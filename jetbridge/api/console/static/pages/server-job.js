@@ -71,7 +71,7 @@ function details(server, job) {
     "stack",
     facts({
       Command: mono(lineOf(job.command)),
-      Submitted: time(job.submitted_at),
+      Submitted: job.submitted_at && time(job.submitted_at),
       Started: job.started_at && time(job.started_at),
       Ended: job.ended_at && time(job.ended_at),
     }),
