@@ -35,8 +35,8 @@ def add(conn: Connection, notice: Notice) -> None:
 
 
 def pass_on(conn: Connection, server_uuid: str, user_id: str) -> None:
-    """Address the notices of a server's lasting states to its new owner. They would not be recorded again."""
-    lasting = _n.subject == server_uuid, _n.kind.in_([each.value for each in LASTING])
+    """Address the notices of a server's lasting states to its new owner, if they would not be recorded again."""
+    lasting = _n.subject == server_uuid, _n.kind.in_([each.value for each in LASTING if each is not Kind.GPU_WANTED])
     conn.execute(notices.update().where(*lasting).values(user_id=user_id, dismissed=False))
 
 

@@ -1,4 +1,4 @@
-"""Stores the servers without a time limit whose GPUs another person waits for. Hold ``db.queue.lock`` to change them."""
+"""Stores the servers without a time limit whose GPUs another person waits for. Hold ``db.queue.lock`` to mark one."""
 
 from __future__ import annotations
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from jetbridge.db import holdings, notices, servers
+from jetbridge.db import holdings, notices, servers, wanted_servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.model import causes
@@ -20,6 +20,7 @@ def change(conn: Connection, server: Server, user_id: str) -> Server:
     servers.update(conn, server.uuid, user_id=user_id, asker_id=asker_id)
     holdings.pass_on(conn, server.uuid, user_id, utcnow())
     notices.pass_on(conn, server.uuid, user_id)
+    wanted_servers.unmark(conn, [server.uuid])  # the queue then tells the new owner, unless only they wait
     return servers.get(conn, server.uuid)
 
 

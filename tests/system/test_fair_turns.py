@@ -133,6 +133,18 @@ def test_a_holder_without_a_limit_is_told_once_in_each_turn(site):
 
 
 @pytest.mark.slow
+def test_a_new_owner_is_told_once_too(site):
+    flavor = site.flavor(gpus(1) | WAIT)
+    holder, waiting = site.run(flavor, "ana"), site.join(flavor, "bo")
+    assert site.times_told("ana") == 1
+    assert site.command_line("give", holder, "ali", user="ana") == 0
+    assert (site.times_told("ana", current=True), site.times_told("ali", current=True)) == (0, 1)
+    site.remove(waiting)
+    site.join(flavor, "ana")
+    assert (site.times_told("ali"), site.times_told("ali", current=True)) == (1, 1)
+
+
+@pytest.mark.slow
 def test_a_move_is_no_new_turn(launch, tmp_path):
     site = Site(
         launch(fleet(host("h1", [gpu(1), gpu(2)]), host("h2", [gpu(1), gpu(2)])), reservation_settings(tmp_path))

@@ -468,6 +468,10 @@ def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path,
     site.reserve(site.flavor(gpus(1)), name="class", start=in_hours(1))
     site.pass_time(minutes=65)
     arrives("class has begun")
+    kept_out = site.join(site.flavor(gpus(1) | WAIT), "bo")
+    site.pass_time(minutes=20)
+    arrives("is unused while others wait", "admin")
+    site.remove(kept_out)
     site.set_device("h1", 1, "disable")
     arrives("class is at risk")
     with Webhook() as broken:

@@ -5,7 +5,15 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 
-from jetbridge.db import compute_nodes, hosts, reservation_members, reservations, tables
+from jetbridge.db import (
+    compute_nodes,
+    hosts,
+    queue_inputs,
+    reservation_members,
+    reservations,
+    tables,
+    unused_reservations,
+)
 from jetbridge.db.engine import Database
 from jetbridge.db.purge import purge
 from jetbridge.model.request_spec import RequestSpec
@@ -42,3 +50,15 @@ def test_a_purge_keeps_a_reservation_until_its_servers_are_released(database: Da
     database.write(lambda conn: reservation_members.enter(conn, server, None, NOW))
     counts = [purge(database, later, dry_run=dry_run).rows["reservations"] for dry_run in (True, False, False)]
     assert counts == [1, 1, 0]
+
+
+def test_unused_hours_end_with_their_reservation_and_outlive_its_purge(database: Database) -> None:
+    reservation, later = store_reservation(database), END + timedelta(days=1)
+    database.write(lambda conn: unused_reservations.begin(conn, reservation, 2, NOW))
+    with database.read() as conn:
+        assert queue_inputs.used_since(conn, later) == [("project", "user", 2, NOW, None)]
+    database.write(lambda conn: reservations.close(conn, later))
+    assert purge(database, later, dry_run=False).rows["reservations"] == 1
+    with database.read() as conn:
+        assert queue_inputs.used_since(conn, later) == []
+        assert queue_inputs.used_between(conn, NOW, later) == [("project", "user", 2, NOW, END)]
