@@ -64,7 +64,7 @@ class Driver:
         self._network = NetworkUser(cloud, self.counts)
         self.members = Members(cloud, self.admin, self.properties, self._markers, self.volumes, self.counts)
         self._reservations = Reservations(cloud, self.admin, self.members, self.properties, self.counts)
-        self._notices = Notices(cloud, self.counts)
+        self.notices = Notices(cloud, self.counts)
         self._privacy = Privacy(cloud, self.counts)
         self._jobs = self.members.jobs
         self._sentences = Sentences(cloud, self.counts)
@@ -110,7 +110,7 @@ class Driver:
         self._jobs.check_ends(is_calm=self.properties.calm)
         self.properties.check()
         self.members.firmware.check()
-        self._notices.check()
+        self.notices.check()
         self._sentences.check()
         self._unmarked += 1
         if self._unmarked >= MARK_EVERY and self.properties.calm and self._markers.are_in_place():

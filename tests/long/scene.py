@@ -35,6 +35,7 @@ class Scene:
         self.random = random.Random(die)
         self.cloud, self.admin, self.members = driver.cloud, driver.admin, driver.members
         self.properties, self.volumes, self.counts = driver.properties, driver.volumes, driver.counts
+        self.notices = driver.notices
 
     def facts(self) -> Facts:
         return self.properties.quiet()

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from tests.long.facts import Server
+from tests.long.activities import a_member_reads_every_list, people_learn_that_a_host_is_down
+from tests.long.facts import RESERVATIONS, Server
 from tests.long.fairness import heaviest_first
 from tests.long.fleet import ADMIN, HOSTS, PASSWORD
 from tests.long.scene import Scene, Situation
@@ -344,3 +345,20 @@ def what_an_admin_allows_reaches_a_running_server_and_stays_granted(scene: Scene
     scene.take_all_gpus("bo", "generated")
     scene.must_run(scene.create("cy", "generated"), "its GPU is reserved")
     scene.request("cy", "DELETE", f"/jetbridge/v1/reservations/{reservation['id']}")
+
+
+@situation(defaults=False)
+def others_take_what_a_member_has(scene: Scene) -> None:
+    """The rule for notices is checked after each request."""
+    server = scene.running("ana", "generated")
+    reservation = scene.reserve("ana", flavor="none")
+    scene.notices.check()
+    scene.request("ali", "DELETE", f"{RESERVATIONS}/{reservation['id']}")
+    for user, action in ((ADMIN, "stop"), ("ali", "start"), ("ana", "hard-reboot"), ("ali", "delete")):
+        scene.members.perform(user, scene.now(server), action).raise_for_status()
+        scene.facts()
+        scene.notices.check()
+    for user in ("ana", "bo"):
+        scene.running(user, "generated")
+    a_member_reads_every_list(scene)
+    people_learn_that_a_host_is_down(scene)
