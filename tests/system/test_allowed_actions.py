@@ -142,7 +142,7 @@ def test_a_stopped_server_in_error_is_offered_a_release(queue):
     server = stopped(queue, "one")
     queue.act(server, "os-resetState", {"state": "error"})
     assert "release" in offered(queue, server)
-    assert f"jetbridge release {server}" in queue.refusal("one")
+    assert f"jetbridge release {server}" in queue.fault(queue.boot("one")["id"])
     queue.act(server, "jetbridge:release")
     queue.cloud.wait(server, "SHUTOFF")
     assert "release" not in offered(queue, server)
