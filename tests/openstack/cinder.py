@@ -17,17 +17,20 @@ SECRET = str(uuid.UUID(int=0xCE9))
 
 
 class Cinder:
-    def __init__(self, openstack, ceph):
+    def __init__(self, openstack, ceph, folder):
         self.openstack, self.ceph, self.port = openstack, ceph, free_port()
-        self.url, self.log = f"http://127.0.0.1:{self.port}/v3", ceph.folder / "cinder.log"
-        self.conf, self._process = ceph.folder / "cinder.conf", None
+        self.url, self.log = f"http://127.0.0.1:{self.port}/v3", folder / "cinder.log"
+        self.conf, self._process = folder / "cinder.conf", None
 
     def api(self, user):
         headers = {"OpenStack-API-Version": "volume 3.44"}
         return adapter.Adapter(self.openstack.session(user), endpoint_override=self.url, additional_headers=headers)
 
-    def configure(self, database):
-        folder, user = self.ceph.folder, {"auth_type": "password", **self.openstack.credentials("nova")}
+    def configure(self):
+        name = f"cinder_{uuid.uuid4().hex[:8]}"
+        self.openstack.sql("keystone", f"CREATE DATABASE {name} CHARACTER SET utf8")
+        database = self.openstack.databases["keystone"].replace("/keystone?", f"/{name}?")
+        folder, user = self.conf.parent, {"auth_type": "password", **self.openstack.credentials("nova")}
         sections = {
             "DEFAULT": {
                 "transport_url": "fake:/",
@@ -51,7 +54,7 @@ class Cinder:
             "database": {"connection": database},
             "oslo_concurrency": {"lock_path": folder},
             "keystone_authtoken": {"service_token_roles_required": True, **user},
-            "nova": user,
+            "nova": {**user, "region_name": self.openstack.region},
         }
         write_ini(self.conf, sections)
         self.openstack.run(f"cinder-manage --config-file {self.conf} db sync")
@@ -77,10 +80,8 @@ class Cinder:
 def running_cinder(openstack, folder):
     """Run Cinder. It leaves Keystone's catalog afterwards, so the other tests see a cloud without it."""
     with ExitStack() as stack:
-        cinder = Cinder(openstack, stack.enter_context(running_ceph(folder)))
-        name = f"cinder_{uuid.uuid4().hex[:8]}"
-        openstack.sql("keystone", f"CREATE DATABASE {name} CHARACTER SET utf8")
-        cinder.configure(openstack.databases["keystone"].replace("/keystone?", f"/{name}?"))
+        cinder = Cinder(openstack, stack.enter_context(running_ceph(folder)), folder)
+        cinder.configure()
         service = openstack.create("admin", "keystone", "service", name="cinder", type="block-storage")["id"]
         stack.callback(openstack.api("admin", "keystone").delete, f"/services/{service}")
         for interface in ("public", "internal"):

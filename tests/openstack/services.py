@@ -62,8 +62,8 @@ def wait_for(condition, log, seconds=600):
 
 
 class OpenStack:
-    def __init__(self, folder):
-        self.folder = folder
+    def __init__(self, folder, region="RegionOne"):
+        self.folder, self.region = folder, region
         self.ports, self.databases = json.loads((folder / "layout.json").read_text())
         self._sessions = {}
 
@@ -196,8 +196,8 @@ class OpenStack:
                 },
                 "ml2_type_vlan": {"network_vlan_ranges": "n1:100:199"},
                 "ml2_type_vxlan": {"vni_ranges": "1:100"},
-                "nova": user,
-                "placement": user,
+                "nova": {**user, "region_name": self.region},
+                "placement": {**user, "region_name": self.region},
             },
             "cyborg": {
                 "DEFAULT": {"state_path": folder},
