@@ -254,10 +254,11 @@ class ProviderNotOurs(Conflict):
 
     template = (
         "Placement has a resource provider named {name} (UUID {uuid}) that this Jetbridge did not create: it is left"
-        " alone, and host"
-        " {host} is not reported. Give the host another name, or, if no other service owns that provider, delete it"
-        " (`openstack resource provider delete"
-        " {uuid}`)"
+        " alone, and host {host} is not reported. If Nova uses this Placement, Jetbridge needs its own: correct"
+        " region_name or endpoint_override in [placement] of jetbridge.conf, and restart. If Nova is being retired,"
+        " move its servers off the host, run `jetbridge nova import`, stop nova-compute there, and run"
+        " `openstack compute service delete` against Nova, which also deletes the providers. If no service owns the"
+        " provider, delete its allocations and children before it: `openstack resource provider list --in-tree {uuid}`"
     )
 
 

@@ -67,6 +67,7 @@ from jetbridge.api.jetbridge import (
     vgpus,
 )
 from jetbridge.api.jetbridge import network as routed_network
+from jetbridge.api.jetbridge.nova_import import routes as nova_import
 from jetbridge.api.metrics import routes as metrics
 from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
 from jetbridge.api.middleware.guards import HostGuard
@@ -124,6 +125,7 @@ _OWN_MODULES = (
     root_disks,
     routed_network,
     network_adoption,
+    nova_import,
     network_refusals,
     tunnels,
     channels,

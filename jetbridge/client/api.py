@@ -25,6 +25,7 @@ from jetbridge.client.resources.keypairs import KeyPairs
 from jetbridge.client.resources.launch import Launch
 from jetbridge.client.resources.network import Network
 from jetbridge.client.resources.notices import Notices
+from jetbridge.client.resources.nova_import import NovaImport
 from jetbridge.client.resources.queue import Queue
 from jetbridge.client.resources.quotas import Quotas
 from jetbridge.client.resources.reservations import Reservations
@@ -127,6 +128,10 @@ class Client(Session):
     @cached_property
     def notices(self) -> Notices:
         return Notices(self)
+
+    @cached_property
+    def nova_import(self) -> NovaImport:
+        return NovaImport(self)
 
     @cached_property
     def queue(self) -> Queue:

@@ -50,12 +50,21 @@ def get(conn: Connection, aggregate_id: int) -> Aggregate:
     return found[0]
 
 
+def find(conn: Connection, uuid: str, name: str) -> Aggregate | None:
+    """Return the aggregate with this UUID, or else the one with this name."""
+    return next(iter(_load(conn, _a.uuid == uuid) or _load(conn, _a.name == name)), None)
+
+
 def listing(conn: Connection) -> list[Aggregate]:
     return _load(conn)
 
 
 def uuids(conn: Connection) -> list[str]:
     return list(conn.execute(sa.select(_a.uuid).order_by(_a.id)).scalars())
+
+
+def uuids_of_host(conn: Connection, host: str) -> list[str]:
+    return list(conn.scalars(sa.select(_a.uuid).where(_a.id == _h.aggregate_id, _h.host == host).order_by(_a.id)))
 
 
 def save(conn: Connection, before: Aggregate, after: Aggregate) -> None:
@@ -105,8 +114,8 @@ def zones(conn: Connection, hosts: Collection[str] | None = None, *, without: in
 
 
 def zone_names(conn: Connection) -> frozenset[str]:
-    """Return the zones of the aggregates that have hosts."""
-    has_hosts = sa.exists().where(_h.aggregate_id == _m.aggregate_id)
+    """Return the zones of the aggregates that have hosts. An imported member counts once it has joined."""
+    has_hosts = sa.exists().where(_h.aggregate_id == _m.aggregate_id, _n.host == _h.host, _n.deleted == 0)
     return frozenset(conn.execute(sa.select(_m.value).where(_m.key == ZONE_KEY, has_hosts)).scalars())
 
 

@@ -86,6 +86,11 @@ def get(conn: Connection, flavorid: str, *, project_id: str | None = None) -> Fl
     return _flavor(row, _specs(conn, [row.id]).get(row.id, {}))
 
 
+def named(conn: Connection, name: str) -> Flavor | None:
+    flavorid = conn.scalar(sa.select(_t.flavorid).where(_t.name == name))
+    return None if flavorid is None else get(conn, flavorid)
+
+
 def find(
     conn: Connection,
     *,

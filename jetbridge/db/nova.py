@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Any
 from urllib.parse import quote
@@ -23,9 +24,21 @@ def _table(name: str, columns: str) -> sa.TableClause:
 
 _CELLS = _table("cell_mappings", "database_connection")
 _REQUESTS = _table("request_specs", "instance_uuid spec")
-_AGGREGATES = _table("aggregates", "id uuid")
+_AGGREGATES = _table("aggregates", "id uuid name")
 _AGGREGATE_HOSTS = _table("aggregate_hosts", "aggregate_id host")
 _METADATA = _table("aggregate_metadata", "aggregate_id key value")
+_FLAVORS = _table(
+    "flavors", "id flavorid name vcpus memory_mb root_gb ephemeral_gb swap rxtx_factor is_public disabled description"
+)
+_EXTRA_SPECS = _table("flavor_extra_specs", "flavor_id key value")
+_FLAVOR_PROJECTS = _table("flavor_projects", "flavor_id project_id")
+_KEY_PAIRS = _table("key_pairs", "user_id name type public_key")
+_QUOTAS = (
+    _table("quota_classes", "class_name resource hard_limit"),
+    _table("quotas", "project_id resource hard_limit"),
+    _table("project_user_quotas", "project_id user_id resource hard_limit"),
+)
+_GROUPS = _table("instance_groups", "id")
 _MEMBERS = _table("instance_group_member", "group_id instance_uuid")
 _INSTANCES = _table("instances", "uuid display_name host node vm_state task_state deleted")
 _FAULTS = _table("instance_faults", "id instance_uuid message")
@@ -82,6 +95,46 @@ class NovaDatabase:
             .outerjoin(_AGGREGATE_HOSTS, _AGGREGATE_HOSTS.c.aggregate_id == _AGGREGATES.c.id)
         )
 
+    def aggregates(self) -> Sequence[Row]:
+        rows = self._rows(_AGGREGATES.select().order_by(_AGGREGATES.c.name))
+        hosts, metadata = self._grouped(_AGGREGATE_HOSTS, "aggregate_id"), self._grouped(_METADATA, "aggregate_id")
+        return [
+            {
+                "uuid": row["uuid"],
+                "name": row["name"],
+                "hosts": [each["host"] for each in hosts[row["id"]]],
+                "metadata": {each["key"]: each["value"] for each in metadata[row["id"]]},
+            }
+            for row in rows
+        ]
+
+    def flavors(self) -> Sequence[Row]:
+        """Return the fields of ``Flavor``, and the ``projects`` with access."""
+        rows = self._rows(_FLAVORS.select().order_by(_FLAVORS.c.name))
+        specs, access = self._grouped(_EXTRA_SPECS, "flavor_id"), self._grouped(_FLAVOR_PROJECTS, "flavor_id")
+        return [
+            {
+                **{name: row[name] for name in ("flavorid", "name", "vcpus", "memory_mb", "description")},
+                **{name: row[name] or 0 for name in ("root_gb", "ephemeral_gb")},
+                **{name: bool(row[name]) for name in ("is_public", "disabled")},
+                "swap_mb": row["swap"],
+                "rxtx_factor": row["rxtx_factor"] or 1.0,
+                "extra_specs": {each["key"]: each["value"] or "" for each in specs[row["id"]]},
+                "projects": [each["project_id"] for each in access[row["id"]]],
+            }
+            for row in rows
+        ]
+
+    def key_pairs(self) -> Sequence[Row]:
+        return self._rows(_KEY_PAIRS.select().order_by(_KEY_PAIRS.c.user_id, _KEY_PAIRS.c.name))
+
+    def quotas(self) -> Sequence[Row]:
+        """Return each limit with its ``class_name``, or with its ``project_id`` and perhaps a ``user_id``."""
+        return [row for table in _QUOTAS for row in self._rows(table.select().order_by(*table.c))]
+
+    def server_group_count(self) -> int:
+        return len(self._rows(_GROUPS.select()))
+
     def group_members(self, group_id: int) -> set[str]:
         return {row["instance_uuid"] for row in self._rows(_MEMBERS.select().where(_MEMBERS.c.group_id == group_id))}
 
@@ -107,6 +160,12 @@ class NovaDatabase:
 
     def pci_devices(self) -> Sequence[Row]:
         return self._undeleted_rows(_DEVICES)
+
+    def _grouped(self, table: sa.TableClause, owner: str) -> defaultdict[int, list[Row]]:
+        found = defaultdict(list)
+        for row in self._rows(table.select().order_by(*table.c)):
+            found[row[owner]].append(row)
+        return found
 
     def _undeleted_rows(self, table: sa.TableClause, *conditions: sa.ColumnElement[bool]) -> Sequence[Row]:
         return self._rows(table.select().where(table.c.deleted == 0, *conditions))

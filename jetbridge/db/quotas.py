@@ -27,6 +27,10 @@ def lock(conn: Connection, project_id: str) -> None:
     locks.acquire(conn, f"project {project_id}")
 
 
+def lock_defaults(conn: Connection) -> None:
+    locks.acquire(conn, "default quotas")
+
+
 def limits(conn: Connection, project_id: str, user_id: str | None = None) -> dict[str, int]:
     return {
         row.resource: row.hard_limit for row in conn.execute(_LIMITS, {"project": project_id, "user": user_id or ""})
@@ -43,7 +47,7 @@ def set_limits(conn: Connection, project_id: str, changes: Changes, user_id: str
 
 
 def set_defaults(conn: Connection, changes: Changes) -> None:
-    locks.acquire(conn, "default quotas")
+    lock_defaults(conn)
     _apply(conn, quota_classes, changes, class_name=DEFAULT_CLASS)
 
 

@@ -58,6 +58,7 @@ def register(
     *,
     now: datetime | None = None,
     is_up: bool = True,
+    enable_new: bool = True,
 ) -> None:
     """Record that the process ``owner`` runs ``binary`` on ``hosts``. Existing rows keep their id and disabled flag.
 
@@ -77,6 +78,8 @@ def register(
     fresh = [host for host in dict.fromkeys(hosts) if host not in known]
     if fresh:
         common = {"binary": binary, "topic": topic, "owner": owner, "last_seen_up": at, "created_at": at, "deleted": 0}
+        if not enable_new:
+            common |= {"disabled": True, "disabled_reason": "new host: check its aggregates, then enable it"}
         conn.execute(
             services.insert(), [{"uuid": new_id(), "host": host, "version": __version__, **common} for host in fresh]
         )

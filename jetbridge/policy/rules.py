@@ -191,6 +191,7 @@ JETBRIDGE: Mapping[str, str] = {
     "jetbridge:servers:grow_disk:without_quota": ADMIN,
     "jetbridge:network:show": READER,
     "jetbridge:network:update": ADMIN,
+    "jetbridge:nova:import": ADMIN,
     # Unlike a console, a tunnel bypasses the guest's login. So an admin needs to be in the server's project.
     "jetbridge:servers:tunnel": f"project_id:%(project_id)s and ({MEMBER})",
     "jetbridge:servers:job:run": f"project_id:%(project_id)s and ({MEMBER})",

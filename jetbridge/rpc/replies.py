@@ -121,6 +121,7 @@ class Filters(TypedDict):
     active: list[str]
     missing: list[str]
     ignored_properties: dict[str, str]
+    enabled: NotRequired[list[str]]
 
 
 class Replacements(TypedDict):

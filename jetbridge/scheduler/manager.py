@@ -385,7 +385,8 @@ class SchedulerManager:
         active = [one.name for one in self._options.filters]
         with self._database.read() as conn:
             ignored = loader.ignored_properties(aggregates.metadata_keys(conn), active)
-        return {"active": active, "missing": self._missing_filters, "ignored_properties": ignored}
+        enabled = [name for name in loader.enabled_names(self._settings) if name not in self._missing_filters]
+        return {"active": active, "missing": self._missing_filters, "ignored_properties": ignored, "enabled": enabled}
 
 
 def _with_providers(spec: RequestSpec, selection: Selection) -> RequestSpec:

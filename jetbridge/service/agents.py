@@ -102,6 +102,7 @@ class AgentResources:
     lock_hosts: Callable[[Collection[str]], None] = lambda hosts: None
     neutron: Ports | None = None
     counts_as_up: Callable[[], bool] = lambda: True
+    enable_new_hosts: bool = True
     network_feed: NetworkFeed = field(default_factory=NetworkFeed)
 
     def agent(
@@ -230,6 +231,7 @@ class Agents:
                 resources.new_id,
                 now=resources.now(),
                 is_up=resources.counts_as_up(),
+                enable_new=resources.enable_new_hosts,
             )
         )
 

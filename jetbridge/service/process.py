@@ -354,6 +354,7 @@ class Process:
             dead_owners=self._dead_owners,
             reporting=self._reporting,
             cleaning=self._cleaning,
+            enable_new_hosts=self.settings.enable_new_services,
             stopping=self._stopping,
             lock_hosts=lock_hosts,
             neutron=self.neutron,

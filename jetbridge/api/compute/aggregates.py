@@ -73,7 +73,7 @@ def create(body: CreateAggregate, call: ComputeCall) -> dict[str, Any]:
         db.lock(conn)
         objects.AGGREGATES.admit(conn, call.services.settings)
         empty = db.create(conn, call.services.new_id(), body.aggregate.name)
-        created = _with_metadata(empty, {ZONE_KEY: body.aggregate.availability_zone})
+        created = with_metadata(empty, {ZONE_KEY: body.aggregate.availability_zone})
         db.save(conn, empty, created)
         return created
 
@@ -93,7 +93,7 @@ def update(aggregate_id: AggregateId, body: UpdateAggregate, call: ComputeCall) 
     zone = change.model_dump(include={ZONE_KEY}, exclude_unset=True)
     if change.name is None and not zone:
         raise Invalid("Invalid input for field/attribute aggregate. Give a name, an availability_zone or both.")
-    return _change(call, aggregate_id, lambda old: replace(_with_metadata(old, zone), name=change.name or old.name))
+    return _change(call, aggregate_id, lambda old: replace(with_metadata(old, zone), name=change.name or old.name))
 
 
 @router.delete("/os-aggregates/{aggregate_id}", dependencies=[needs(f"{RULE}:delete")], response_class=Response)
@@ -121,7 +121,7 @@ def action(aggregate_id: AggregateId, body: AggregateAction, call: ComputeCall) 
     ((name, argument),) = given
     call.require(f"{RULE}:{name}")
     if name == "set_metadata":
-        return _change(call, aggregate_id, lambda old: _with_metadata(old, argument.metadata))
+        return _change(call, aggregate_id, lambda old: with_metadata(old, argument.metadata))
     change = _with_host if name == "add_host" else _without_host
     return _change(call, aggregate_id, lambda old: change(old, argument.host))
 
@@ -138,7 +138,7 @@ def _without_host(aggregate: Aggregate, host: str) -> Aggregate:
     return replace(aggregate, hosts=tuple(other for other in aggregate.hosts if other != host))
 
 
-def _with_metadata(aggregate: Aggregate, changes: Mapping[str, str | None]) -> Aggregate:
+def with_metadata(aggregate: Aggregate, changes: Mapping[str, str | None]) -> Aggregate:
     metadata = {key: value for key, value in {**aggregate.metadata, **changes}.items() if value is not None}
     zone = metadata.get(ZONE_KEY, DEFAULT_ZONE)
     if not zone.strip() or not zone.isprintable() or ":" in zone or zone == INTERNAL_ZONE:
@@ -160,7 +160,7 @@ def _change(call: Call, aggregate_id: int, change: Callable[[Aggregate], Aggrega
         db.save(conn, before, after)  # locks the hosts, so the checks below see every earlier claim
         for host in set(after.hosts) - set(before.hosts):
             compute_nodes.of_host(conn, host)
-        if (problem := _zone_problem(conn, before, after)) is not None:
+        if (problem := zone_problem(conn, before, after)) is not None:
             error = Invalid if before.hosts == after.hosts else Conflict
             raise error(f"Cannot change aggregate {before.name}: {problem}.")
         return before, after
@@ -172,7 +172,7 @@ def _change(call: Call, aggregate_id: int, change: Callable[[Aggregate], Aggrega
     return {"aggregate": _view(call, after)}
 
 
-def _zone_problem(conn: Connection, before: Aggregate, after: Aggregate) -> str | None:
+def zone_problem(conn: Connection, before: Aggregate, after: Aggregate) -> str | None:
     """Check that each host stays in one zone, and that no server leaves the zone that its owner requested."""
     old_zones, new_zones = (dict.fromkeys(each.hosts, each.zone) for each in (before, after))
     changed = sorted(host for host in old_zones | new_zones if old_zones.get(host) != new_zones.get(host))

@@ -36,10 +36,12 @@ PAGES_SINCE = 35
 NOT_GENERATED_SINCE = 92
 _NAME_CHARACTERS = frozenset("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_- ")
 
+PublicKey = Annotated[Text, StringConstraints(min_length=1, max_length=16384)]
+
 
 class NewKeyPair(Body):
     name: Name
-    public_key: Annotated[Text, StringConstraints(min_length=1, max_length=16384)] | None = None
+    public_key: PublicKey | None = None
     type: Literal["ssh", "x509"] = "ssh"
     user_id: Annotated[Text, StringConstraints(min_length=1, max_length=255)] | None = None
 

@@ -23,7 +23,7 @@ logger = logging.getLogger(__name__)
 def profile_groups(call: Call, flavor: Flavor) -> tuple[RequestGroup, ...]:
     """Return the request groups of the flavor's device profile. Raises ``DeviceProfileError``."""
     name = flavor.extra_specs.get(PROFILE)
-    return () if name is None else _log_warnings(call, name, request_groups(_profile(call, name).groups))
+    return () if name is None else _log_warnings(call, name, request_groups(profile_named(call, name).groups))
 
 
 def port_groups(call: Call, nics: Sequence[ResolvedNic]) -> tuple[RequestGroup, ...]:
@@ -33,7 +33,7 @@ def port_groups(call: Call, nics: Sequence[ResolvedNic]) -> tuple[RequestGroup, 
     """
     groups: list[RequestGroup] = []
     for port in _accelerated(nics):
-        profile = _profile(call, port.device_profile) if port.device_profile else None
+        profile = profile_named(call, port.device_profile) if port.device_profile else None
         groups += _log_warnings(call, port.device_profile or "", ports.port_groups(profile, port.id))
     return tuple(groups)
 
@@ -47,7 +47,7 @@ def _accelerated(nics: Sequence[ResolvedNic]) -> list[Port]:
     return [nic.port for nic in nics if nic.port is not None and nic.vnic_type in ACCELERATOR_VNICS]
 
 
-def _profile(call: Call, name: str) -> DeviceProfile:
+def profile_named(call: Call, name: str) -> DeviceProfile:
     client = call.services.accelerator_client
     if client is None:
         raise DeviceProfileError(name=name, reason=NEEDS_ENDPOINT)

@@ -1,10 +1,11 @@
-"""jetbridge nova: diagnose an existing Nova cloud without changing it."""
+"""jetbridge nova: diagnose an existing Nova cloud, or import from it, without changing it."""
 
 from __future__ import annotations
 
 import logging
 import sys
 from dataclasses import asdict
+from enum import StrEnum
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
@@ -14,10 +15,12 @@ import typer
 from jetbridge.cli.shared.findings import exit_on_error, print_findings, report
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, print_json
+from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.reasons import counted, some
 
 if TYPE_CHECKING:
     from jetbridge.diagnose.nova.cloud import NovaCloud
+    from jetbridge.diagnose.nova.conf import NovaConf
     from jetbridge.diagnose.nova.explain import Explanation
 
 NOVA_CONF = Path("/etc/nova/nova.conf")
@@ -25,7 +28,7 @@ PRESENT_STATE = "This judges the present state of the cloud, not its state at th
 
 nova = typer.Typer(
     no_args_is_help=True,
-    help="""Diagnose an existing Nova cloud, with SELECT and GET only.
+    help="""Diagnose an existing Nova cloud, or import from it, with SELECT and GET only.
 
     [bold]Examples[/bold]
 
@@ -128,13 +131,74 @@ def audit(
     report(findings, as_json=as_json)
 
 
+class Kind(StrEnum):
+    """In the order of the import: no flavor can be used before its aggregates and the quotas exist."""
+
+    AGGREGATES = "aggregates"
+    QUOTAS = "quotas"
+    KEY_PAIRS = "key-pairs"
+    FLAVORS = "flavors"
+
+
+@nova.command("import")
+@with_service
+def import_(
+    service: Service,
+    api_db: ApiDb,
+    config_file: Annotated[
+        list[Path] | None,
+        typer.Option(
+            "--config-file",
+            help="The nova.conf of Nova's API and scheduler. Can be repeated.",
+            show_default=str(NOVA_CONF),
+        ),
+    ] = None,
+    only: Annotated[list[Kind] | None, typer.Option("--only", help="Copy only this kind. Can be repeated.")] = None,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan.")] = False,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Import without asking.")] = False,
+    as_json: Json = False,
+) -> None:
+    """Copy Nova's flavors, key pairs, quotas and aggregates into Jetbridge.
+
+    Shows its plan and asks first. It only adds what Jetbridge lacks, so it can
+    be repeated, and it never writes to Nova. It names each setting that would
+    not be honoured, and refuses a flavor that would mean something else.
+    Exits with 1 if it refuses an object; the others are still imported.
+
+    [bold]Examples[/bold]
+
+      jetbridge nova import --api-db mysql://reader@controller/nova_api --dry-run
+
+      jetbridge nova import --api-db mysql://reader@controller/nova_api --only aggregates --yes
+    """
+    from jetbridge.cli.machine.nova_import import run_import, target_of
+    from jetbridge.db.nova import NovaDatabase
+    from jetbridge.diagnose.nova.importing.source import Source
+
+    conf, client = _conf(config_file), service.connect()
+    source = Source(conf, NovaDatabase(api_db), target_of(client))
+    readers = {
+        Kind.AGGREGATES: source.aggregates,
+        Kind.QUOTAS: source.quotas,
+        Kind.KEY_PAIRS: source.key_pairs,
+        Kind.FLAVORS: source.flavors,
+    }
+    items = [item for kind in Kind if not only or kind in only for item in readers[kind]()]
+    run_import(client, items, list(source.warnings()), dry_run=dry_run, yes=yes, as_json=as_json)
+
+
 def _cloud(files: list[Path] | None, api_db: str, cell_dbs: list[str] | None, placement_url: str | None) -> NovaCloud:
     from jetbridge.diagnose.nova.cloud import NovaCloud
+
+    return NovaCloud(_conf(files), api_db, cell_dbs or (), placement_url)
+
+
+def _conf(files: list[Path] | None) -> NovaConf:
     from jetbridge.diagnose.nova.conf import NovaConf
 
     # keystoneauth logs URLs, which can hold a password. Its errors are reported as findings.
     logging.getLogger("keystoneauth").addHandler(logging.NullHandler())
-    return NovaCloud(NovaConf(files or [NOVA_CONF]), api_db, cell_dbs or (), placement_url)
+    return NovaConf(files or [NOVA_CONF])
 
 
 def _view(result: Explanation) -> dict[str, Any]:

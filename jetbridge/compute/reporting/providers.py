@@ -23,7 +23,7 @@ from jetbridge.compute.reporting.server_allocations import (
     remove_stale_allocations,
     stale_allocations,
 )
-from jetbridge.db import compute_nodes, providers
+from jetbridge.db import aggregates, compute_nodes, providers
 from jetbridge.db.codec import canonical
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
@@ -221,6 +221,8 @@ class ProviderReport:
             )
         healed = self._heal(client, writer, stored.node, wanted.tree, written, stale)
         still_in_use, retired = self._delete_obsolete(writer, stored.node, records, written, existing)
+        if not stored.node.reported:
+            self._join_aggregates(client, stored.node)
         # Force another pass, even if nothing changes, while an obsolete provider is still in use or changes wait for
         # healing.
         needs_another_pass = (
@@ -238,6 +240,13 @@ class ProviderReport:
         )
         self._notify_drivers(stored.node, wanted, written)
         return bool(to_heal) and healed
+
+    def _join_aggregates(self, client: PlacementClient, node: ComputeNode) -> None:
+        """Mirror the memberships that are older than the host's provider, before the host gets its first server."""
+        with self._host.database.read() as conn:
+            uuids = aggregates.uuids_of_host(conn, self._host.name)
+        for uuid in uuids:
+            client.set_membership(node.uuid, uuid, member=True)
 
     def _notify_drivers(self, node: ComputeNode, wanted: _DesiredTree, written: Mapping[str, ExistingProvider]) -> None:
         for driver in drivers_with(HasProviders, self._host.drivers):

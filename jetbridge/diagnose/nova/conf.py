@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +15,7 @@ from jetbridge.config.ini import read_entries
 from jetbridge.config.loader import read_settings
 from jetbridge.config.references import References
 from jetbridge.config.sessions import TIMEOUT_SECONDS
-from jetbridge.errors import InvalidConfiguration, PlacementUnavailable
+from jetbridge.errors import InvalidConfiguration, PlacementUnavailable, ServiceUnavailable
 from jetbridge.findings import Finding
 from jetbridge.pci.parsing import lenient_bool
 from jetbridge.placement.client import PlacementClient
@@ -28,6 +29,10 @@ DEFAULT_FILTERS = (
     "ServerGroupAntiAffinityFilter",
     "ServerGroupAffinityFilter",
 )
+_VERSIONS = {"identity": "3", "accelerator": "2"}
+
+Reader = Callable[..., Any]
+"""Sends a GET with a path and query parameters, and returns the JSON. Raises ``ServiceUnavailable``."""
 
 
 class NovaConf:
@@ -42,7 +47,8 @@ class NovaConf:
             entries += parsed
         self._entries = {(entry.section, entry.name): entry for entry in entries}
         self._references = References(entries)
-        self.settings = read_settings(paths).settings
+        loaded = read_settings(paths)
+        self.settings, self.findings = loaded.settings, loaded.findings
         if ("filter_scheduler", "enabled_filters") not in self._entries:
             self.settings = replace(self.settings, enabled_filters=DEFAULT_FILTERS)
         if (seconds := self.get("DEFAULT", "service_down_time")).isdecimal():
@@ -62,26 +68,49 @@ class NovaConf:
 
     def placement(self, url: str | None) -> PlacementClient:
         """Build a client with the ``[placement]`` credentials. Raises ``PlacementUnavailable`` if they are incomplete."""
-        url = url or self.get("placement", "endpoint_override") or None
-        section = self.get("placement", "auth_section").lower() or "placement"
         try:
-            if auth_type := self.get(section, "auth_type"):
-                loader: loading.BaseLoader[Any] = loading.get_plugin_loader(auth_type)
-                auth = loader.load_from_options_getter(lambda option: self.get(section, option.dest) or None)
-            elif url:
-                auth = token_endpoint.Token(url, "admin")  # Placement's noauth2 strategy
-            else:
-                raise PlacementUnavailable(url="[placement]", reason="neither auth_type nor endpoint_override is set")
+            connection = self._connect("placement", "placement", "placement", url, default_microversion=MICROVERSION)
         except exceptions.ClientException as error:
             raise PlacementUnavailable(url="[placement]", reason=str(error)) from None
-        verify = not self.enabled("placement", "insecure") and (self.get("placement", "cafile") or True)
-        connection = adapter.Adapter(
-            session.Session(auth=auth, verify=verify, timeout=TIMEOUT_SECONDS),
-            service_type="placement",
-            interface=self.get("placement", "valid_interfaces").replace(",", " ").split() or ["internal", "public"],
-            region_name=self.get("placement", "region_name") or None,
-            endpoint_override=url,
-            default_microversion=MICROVERSION,
-            raise_exc=False,
-        )
         return PlacementClient(Transport(connection, retry_seconds=0))
+
+    def reader(self, section: str, service_type: str, credentials: str | None = None) -> Reader:
+        """Return a reader of Keystone or Cyborg. ``credentials`` names another section to log in with."""
+
+        @cache
+        def connection() -> adapter.Adapter:
+            return self._connect(section, service_type, credentials or section, None, version=_VERSIONS[service_type])
+
+        def get(path: str, **query: str | None) -> Any:
+            try:
+                return connection().get(path, params=query, raise_exc=True).json()
+            except (exceptions.ClientException, ValueError) as error:
+                cause = str(error).rstrip(".")
+                raise ServiceUnavailable(
+                    f"Could not read Nova's {service_type} service: {cause}. Check [{section}] in nova.conf."
+                ) from None
+
+        return get
+
+    def _connect(
+        self, section: str, service_type: str, credentials: str, url: str | None, **versions: Any
+    ) -> adapter.Adapter:
+        url = url or self.get(section, "endpoint_override") or None
+        credentials = self.get(credentials, "auth_section").lower() or credentials
+        if auth_type := self.get(credentials, "auth_type"):
+            loader: loading.BaseLoader[Any] = loading.get_plugin_loader(auth_type)
+            auth = loader.load_from_options_getter(lambda option: self.get(credentials, option.dest) or None)
+        elif url:
+            auth = token_endpoint.Token(url, "admin")  # the noauth2 strategy
+        else:
+            raise exceptions.OptionError("neither auth_type nor endpoint_override is set")
+        verify = not self.enabled(section, "insecure") and (self.get(section, "cafile") or True)
+        return adapter.Adapter(
+            session.Session(auth=auth, verify=verify, timeout=TIMEOUT_SECONDS),
+            service_type=service_type,
+            interface=self.get(section, "valid_interfaces").replace(",", " ").split() or ["internal", "public"],
+            region_name=self.get(section, "region_name") or None,
+            endpoint_override=url,
+            raise_exc=False,
+            **versions,
+        )

@@ -41,7 +41,7 @@ _PER_HOST_CAPABILITIES: Mapping[str, Callable[[HostState], object]] = {
     "num_instances": attrgetter("running_servers"),
     "num_io_ops": attrgetter("io_ops"),
 }
-_CAPABILITIES = {**_HYPERVISOR_CAPABILITIES, **_PER_HOST_CAPABILITIES}
+CAPABILITIES = {**_HYPERVISOR_CAPABILITIES, **_PER_HOST_CAPABILITIES}
 
 
 class ComputeCapabilitiesFilter(ProfileFilter):
@@ -55,7 +55,7 @@ class ComputeCapabilitiesFilter(ProfileFilter):
         return tuple(
             (key.removeprefix(SCOPE), condition)
             for key, condition in spec.flavor.extra_specs.items()
-            if key.startswith(SCOPE) or (self._unscoped and key in _CAPABILITIES)
+            if key.startswith(SCOPE) or (self._unscoped and key in CAPABILITIES)
         )
 
     def refusals(self, fleet: Fleet, spec: RequestSpec) -> Refusals:
@@ -66,7 +66,7 @@ class ComputeCapabilitiesFilter(ProfileFilter):
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
         for path, condition in self.request_inputs(spec):
             name, *parts = path.split(":")
-            value = _CAPABILITIES[name](state) if name in _CAPABILITIES else None
+            value = CAPABILITIES[name](state) if name in CAPABILITIES else None
             for part in parts:
                 value = value.get(part) if isinstance(value, dict) else None
             if value is None:

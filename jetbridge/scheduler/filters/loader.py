@@ -126,6 +126,16 @@ def prefilters(settings: Settings) -> list[HostFilter]:
     return found
 
 
+def enabled_names(settings: Settings) -> list[str]:
+    """Return the filters and the prefilters' options that the operator has enabled."""
+    options = {
+        "[scheduler]limit_tenants_to_placement_aggregate": settings.limit_tenants_to_placement_aggregate,
+        "[scheduler]placement_aggregate_required_for_tenants": settings.placement_aggregate_required_for_tenants,
+        "[scheduler]enable_isolated_aggregate_filtering": settings.enable_isolated_aggregate_filtering,
+    }
+    return [*filter(None, settings.enabled_filters), *(name for name, is_on in options.items() if is_on)]
+
+
 def active_filters(settings: Settings, installed: Mapping[str, FilterFactory]) -> tuple[HostFilter, ...]:
     """Return the prefilters, the implied filters, the enabled filters, ``DeviceFilter`` and ``GuestFirmwareFilter``.
 

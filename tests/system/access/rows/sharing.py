@@ -47,6 +47,8 @@ ROWS = [
     Row(f"DELETE {QUOTA}", ADMIN),
     Row(f"PUT {C}/os-quota-class-sets/default", ADMIN, {"quota_class_set": {"cores": -1}}),
     Row(f"PUT {J}/quotas/<project>", ADMIN, {"limits": {"cores": -1}}),
+    Row(f"GET {J}/nova-import", ADMIN),
+    Row(f"POST {J}/nova-import", ADMIN, {"objects": []}),
     Row(f"GET {J}/shares", ANY_USER),
     Row(f"GET {J}/servers/<server>/shares", READ),
     Row(f"PUT {J}/servers/<server>/shares/unknown", WRITE, ok=400),

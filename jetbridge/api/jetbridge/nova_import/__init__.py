@@ -1,0 +1,1 @@
+"""Stores the objects of a Nova cloud. Each module has one kind, and never changes a value that exists."""
