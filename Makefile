@@ -271,6 +271,12 @@ setup-windows: setup-test
 test-openstack: setup-servers setup-lab setup-openstack
 	@$(call each_release,openstack,$(BIN)/pytest --all --timeout 1200 tests/openstack)
 
+.PHONY: test-nova
+# "If you run Nova" as a transcript, beside the released Nova. Needs root.
+test-nova: setup-servers setup-lab setup-peer setup-openstack
+	@scripts/install-release openstack 2026.2
+	$(PYTEST) --all --timeout 2400 tests/beside_nova
+
 setup-openstack: setup
 	@scripts/setup openstack
 

@@ -77,6 +77,8 @@ nav:
       - how-to/housekeeping.md
       - how-to/uninstall.md
   - OpenStack clouds:
+      - how-to/from-nova.md
+      - reference/nova-import.md
       - how-to/openstack.md
       - how-to/separate-services.md
       - how-to/postgresql-and-mariadb.md

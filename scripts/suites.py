@@ -57,7 +57,7 @@ RELEASE: Sequence[Phase] = (
     ),
     # Each of the others keeps about one core busy.
     (
-        ("test-guest", "test-load", "test-clients", "test-console", "test-cyborg"),
+        ("test-guest", "test-load", "test-clients", "test-console", "test-cyborg", "test-nova"),
         (
             *("test-long SEED=1 OPERATIONS=1000", "test-openstack", "test-tempest", "test-package"),
             *("test-failover", "test-peer", "test-placement", "test-training", "test-driver", "test-small-client"),

@@ -3,6 +3,7 @@
 import json
 import shutil
 import subprocess
+import uuid
 from contextlib import contextmanager
 
 import sqlalchemy as sa
@@ -54,6 +55,7 @@ class Nova:
                 "state_path": self.folder,
                 "compute_driver": "with_snapshots.Driver",
                 "sync_power_state_interval": -1,
+                "manager_shutdown_timeout": 0,
             },
             "api_database": {"connection": self.database("nova_api")},
             "database": {"connection": self.database("nova_cell1")},
@@ -64,6 +66,7 @@ class Nova:
             **dict.fromkeys(("keystone_authtoken", "neutron", "placement"), user),
         }
         write_ini(self.conf, sections)
+        (self.folder / "compute_id").write_text(str(uuid.uuid4()))  # a compute service needs it to start again
         shutil.copy(PYTHON.parents[1] / "etc/nova/api-paste.ini", self.folder)
 
     def create_databases(self):

@@ -18,6 +18,7 @@ from socketserver import ThreadingMixIn
 from threading import Thread
 from wsgiref.simple_server import WSGIServer, make_server
 
+from nova.compute.rpcapi import RPC_TOPIC_ALT
 from nova.image import glance
 from nova.service import Service
 from nova.virt.fake import MediumFakeDriver
@@ -41,7 +42,8 @@ class Server(ThreadingMixIn, WSGIServer):
 
 
 def start(binary, host):
-    services[host] = Service.create(host=host, binary=binary)
+    second_topic = RPC_TOPIC_ALT if binary == "nova-compute" else None
+    services[host] = Service.create(host=host, binary=binary, topic_alt=second_topic)
     services[host].start()
 
 
@@ -51,7 +53,11 @@ def start_gpu1(*_):
 
 
 def stop_gpu1(*_):
-    services["gpu1"].stop()
+    """End its listeners and timers. ``Service.stop`` would also end the thread pools of the other services."""
+    service = services["gpu1"]
+    service.rpcserver.stop()
+    service.rpcserver_alt.stop()
+    service.tg.stop_timers()
     RUNNING.unlink()
 
 

@@ -1,4 +1,4 @@
-"""Runs the Neutron, Placement and Cinder of a second region. The page adds them to the catalog."""
+"""Runs the Neutron, Placement and Cinder of a second region. They are not in the catalog."""
 
 import json
 from contextlib import ExitStack, contextmanager
@@ -17,7 +17,7 @@ def running_region(first, ceph, folder):
     ports = first.ports | {name: free_port() for name in (*OWN, "nova")}
     databases = first.databases | {name: first.databases[name].replace(f"/{name}?", f"/{name}2?") for name in OWN}
     (folder / "layout.json").write_text(json.dumps([ports, databases]))
-    region = OpenStack(folder, "Jetbridge")
+    region = OpenStack(folder, "Jetbridge", compute_interface="admin")
     region.configure()
     with ExitStack() as stack:
         for name in OWN:

@@ -62,8 +62,8 @@ def wait_for(condition, log, seconds=600):
 
 
 class OpenStack:
-    def __init__(self, folder, region="RegionOne"):
-        self.folder, self.region = folder, region
+    def __init__(self, folder, region="RegionOne", compute_interface="public"):
+        self.folder, self.region, self.compute_interface = folder, region, compute_interface
         self.ports, self.databases = json.loads((folder / "layout.json").read_text())
         self._sessions = {}
 
@@ -196,7 +196,7 @@ class OpenStack:
                 },
                 "ml2_type_vlan": {"network_vlan_ranges": "n1:100:199"},
                 "ml2_type_vxlan": {"vni_ranges": "1:100"},
-                "nova": {**user, "region_name": self.region},
+                "nova": {**user, "region_name": self.region, "endpoint_type": self.compute_interface},
                 "placement": {**user, "region_name": self.region},
             },
             "cyborg": {

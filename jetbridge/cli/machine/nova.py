@@ -171,12 +171,13 @@ def import_(
 
       jetbridge nova import --api-db mysql://reader@controller/nova_api --only aggregates --yes
     """
-    from jetbridge.cli.machine.nova_import import run_import, target_of
+    from jetbridge.cli.machine.nova_import import run_import
     from jetbridge.db.nova import NovaDatabase
     from jetbridge.diagnose.nova.importing.source import Source
 
     conf, client = _conf(config_file), service.connect()
-    source = Source(conf, NovaDatabase(api_db), target_of(client))
+    target = client.nova_import.target()  # a GET comes first, because the catalog may have led the client to Nova
+    source = Source(conf, NovaDatabase(api_db), target)
     readers = {
         Kind.AGGREGATES: source.aggregates,
         Kind.QUOTAS: source.quotas,

@@ -11,33 +11,19 @@ from contextlib import redirect_stdout
 import typer
 
 from jetbridge import limits
-from jetbridge.cli.shared.failures import FAILURE, CliError
+from jetbridge.cli.shared.failures import FAILURE
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
 from jetbridge.cli.shared.progress import progress_bar
 from jetbridge.cli.shared.prompts import confirm
 from jetbridge.client.api import Client
-from jetbridge.client.errors import NOT_FOUND, ClientError
 from jetbridge.diagnose.nova.importing.items import Item
 from jetbridge.reasons import counted
-from jetbridge.views.nova_import import ImportOutcome, ImportTarget
+from jetbridge.views.nova_import import ImportOutcome
 
 BATCH = 50
 _CHANGES = ("create", "extend")
 
 Plan = list[tuple[Item, ImportOutcome]]
-
-
-def target_of(client: Client) -> ImportTarget:
-    """Make the first request. It is a GET, because the catalog may have led the client to Nova."""
-    try:
-        return client.nova_import.target()
-    except ClientError as error:
-        if error.code != NOT_FOUND:
-            raise
-        raise CliError(
-            f"{client.base} is Nova, or an earlier release of Jetbridge. Set OS_CLOUD to the cloud of Jetbridge's"
-            " region, or upgrade the service"
-        ) from None
 
 
 def run_import(
@@ -101,7 +87,7 @@ def _print_plan(plan: Plan, warnings: Sequence[str]) -> None:
     of_objects = (f"{item.kind} {item.name}: {text}" for item, outcome in plan for text in outcome["warnings"])
     for text in (*of_objects, *warnings):
         warn(cell(text))
-    counts = Counter(outcome["action"] for _, outcome in plan)
+    counts = Counter[str](outcome["action"] for _, outcome in plan)
     summary = "Plan: {create} to create, {extend} to extend, {same} equal, {keep} kept as they are, {refuse} refused."
     print(summary.format_map(counts), flush=True)
 

@@ -1,0 +1,195 @@
+"""`jetbridge nova import`, and the hand-over of a host."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from jetbridge.api.compute.keypairs import generate
+from jetbridge.api.middleware.auth import stable_id
+from jetbridge.cli.main import run
+from tests.servers.databases import SERVERS
+from tests.system.cloud import fleet, gpu, host, running
+from tests.system.nova_source import NovaSource, alias_line
+from tests.system.teams import VISION, Teams, host_of, with_users
+
+GPU = {"pci_passthrough:alias": "GPU:1"}
+FILTERS = "[filter_scheduler]\nenabled_filters = ComputeFilter,"
+H1 = host("h1", [gpu(1), gpu(2)])
+ANA = stable_id("user", "ana")
+
+
+@pytest.fixture(scope="module")
+def teams(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("import")
+    with running(folder, fleet(H1), with_users(folder)) as cloud:
+        yield Teams(cloud)
+
+
+@pytest.fixture
+def nova(tmp_path):
+    return NovaSource(tmp_path)
+
+
+@pytest.fixture
+def imported(nova, capsys):
+    """Run the command. Return the objects by name, and the other warnings under None."""
+
+    def command(teams, *words, code=0):
+        source = ["--api-db", f"sqlite:///{nova.database}", "--config-file", str(nova.conf)]
+        login = ["--url", teams.cloud.url, "--user", "admin", "--password", "secret"]
+        result, printed = run(["nova", "import", "--json", *source, *login, *words]), capsys.readouterr()
+        assert result == code, printed
+        if code == 2:
+            return printed.err
+        report = json.loads(printed.out)
+        return {each["name"]: each for each in report["objects"]} | {None: report["warnings"]}
+
+    return command
+
+
+def aggregate_named(teams, name):
+    return next(each for each in teams.ok("GET", "/os-aggregates")["aggregates"] if each["name"] == name)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("database", ["sqlite", *SERVERS], indirect=True)
+def test_members_get_their_flavor_key_and_quotas_on_a_handed_over_host(launch, tmp_path, nova, imported):
+    teams = Teams(launch(fleet(host("cpu", [])), with_users(tmp_path)))
+    nova.conf.write_text(alias_line() + "[quota]\ncores = 7\nram = 1")
+    nova.flavor("private", GPU, [VISION])
+    nova.flavor("public", GPU)
+    nova.aggregate("vision", ["h1"], filter_tenant_id=VISION, availability_zone="lab")
+    nova.add("key_pairs", ANA, "laptop", "ssh", generate()[1])
+    nova.add("quota_classes", "default", "ram", None)
+    nova.add("quotas", VISION, "instances", 2)
+    nova.add("project_user_quotas", VISION, ANA, "instances", 1)
+    plan = imported(teams, "--dry-run")
+    assert imported(teams, "--yes") == plan
+    assert {each["action"] for name, each in imported(teams).items() if name} == {"same"}
+    defaults = teams.ok("GET", "/os-quota-class-sets/default")["quota_class_set"]
+    assert (defaults["instances"], defaults["cores"], defaults["ram"]) == (10, 7, -1)
+    assert "zone is not available" in teams.create("public", availability_zone="lab").text
+
+    teams.cloud.reload(fleet(host("cpu", []), H1))
+    teams.cloud.wait_hosts_reported()
+    outside = teams.cloud.flavor(
+        "outside", {**GPU, f"member_of:{aggregate_named(teams, 'vision')['uuid']}": "forbidden"}
+    )
+    assert teams.boot(outside, "ali")["status"] == "ERROR"
+    teams.delete_all()
+    assert teams.boot("public", "bo")["status"] == "ERROR"
+    assert teams.create("private", "bo").status_code == 400
+    assert host_of(teams.boot("private", key_name="laptop", availability_zone="lab")) == "h1"
+    assert "the user already uses 1" in teams.create("private").text
+    assert teams.boot("private", "ali")["status"] == "ACTIVE"
+    assert "the project already uses 2" in teams.create("private", "ali").text
+
+
+@pytest.mark.slow
+def test_a_new_host_can_stay_disabled_until_an_admin_enables_it(launch, tmp_path):
+    teams = Teams(launch(fleet(H1), replace(with_users(tmp_path), enable_new_services=False)))
+    flavor = teams.cloud.flavor("gpu", GPU)
+    assert teams.boot(flavor)["status"] == "ERROR"
+    (service,) = teams.ok("GET", "/os-services?host=h1")["services"]
+    teams.ok("PUT", f"/os-services/{service['id']}", {"status": "enabled"})
+    teams.cloud.stop()
+    teams.cloud.start()
+    assert Teams(teams.cloud).boot(flavor)["status"] == "ACTIVE"
+
+
+def test_nothing_is_stored_without_consent(teams, nova, imported):
+    nova.flavor("unasked", {})
+    assert "unasked" in imported(teams, code=2)
+    assert teams.send("GET", "/flavors/unasked").status_code == 404
+
+
+def test_a_repeated_import_overwrites_nothing_and_names_each_difference(teams, nova, imported):
+    nova.flavor("kept", GPU, ["first"])
+    pool = nova.aggregate("pool", ["old"], tier="gold")
+    nova.add("key_pairs", "u", "key", "ssh", key := generate()[1])
+    nova.add("quotas", "p", "cores", 4)
+    imported(teams, "--yes")
+    nova.sql("UPDATE flavor_extra_specs SET value = 'GPU:2'")
+    nova.sql("UPDATE flavor_projects SET project_id = 'second'")
+    nova.sql("UPDATE aggregate_metadata SET value = 'tin'")
+    nova.sql("UPDATE key_pairs SET public_key = ?", generate()[1])
+    nova.sql("UPDATE quotas SET hard_limit = 8")
+    nova.add("quotas", "p", "ram", 9)
+    for name in ("new", "h1"):
+        nova.add("aggregate_hosts", pool, name)
+    report = str(imported(teams, "--yes"))
+    for text in ("stays GPU:1", "first, second", "stays gold", "not added: h1", "fingerprint stays", "cores stays 4"):
+        assert text in report
+    assert teams.ok("GET", "/flavors/kept/os-extra_specs")["extra_specs"] == GPU
+    assert "second" not in str(teams.ok("GET", "/flavors/kept/os-flavor-access"))
+    assert teams.ok("GET", "/os-keypairs/key?user_id=u")["keypair"]["public_key"] == key
+    limits, ours = teams.ok("GET", "/os-quota-sets/p")["quota_set"], aggregate_named(teams, "pool")
+    assert (limits["cores"], limits["ram"], ours["hosts"], ours["metadata"]) == (4, 9, ["new", "old"], {"tier": "gold"})
+
+
+@pytest.mark.parametrize(
+    ("specs", "conf", "reason"),
+    [
+        (GPU, alias_line(product_id="2330"), "2330"),
+        (GPU, alias_line() + alias_line(product_id="2330"), "2330"),
+        (GPU, alias_line(numa_policy="required"), "required"),
+        (GPU, "[pci]\nalias = {", "nova.conf has no alias GPU"),
+        ({"pci_passthrough:alias": "A:1"}, alias_line(name="A"), "copy the [pci]alias lines"),
+        ({"pci_passthrough:alias": "GPU"}, "", "has no count"),
+        ({"tier": "gold"}, FILTERS + "AggregateInstanceExtraSpecsFilter", "only Nova enables Aggregate"),
+        ({"hypervisor_type": "QEMU"}, "", "only Nova enables ComputeCapabilitiesFilter"),
+        ({"aggregate_instance_extra_specs:tier": "gold"}, "", "Nova ignores it"),
+        ({"jetbridge:time_limit": "1h"}, "", "Nova ignores it"),
+        ({"capabilities:host_ip": "192.0.2.1"}, "", "do not report"),
+        ({"site:licence": "yes"}, FILTERS + "LicenceFilter", "LicenceFilter may read it"),
+        ({"hw:mem_encryption": "true"}, "", "memory encryption"),
+        ({"hw:cpu_polcy": "dedicated"}, "", "did you mean hw:cpu_policy"),
+        ({"resources:VCPU": "0", "resources:CUSTOM_METAL": "1"}, "", "resources:VCPU"),
+        ({"accel:device_profile": "fpga"}, "", "Could not read Nova's accelerator service"),
+    ],
+)
+def test_a_flavor_that_would_mean_something_else_is_refused(teams, nova, imported, specs, conf, reason):
+    nova.conf.write_text(conf)
+    nova.flavor("other", specs)
+    assert reason in imported(teams, "--yes", "--only", "flavors", code=1)["other"]["detail"]
+    assert teams.send("GET", "/flavors/other").status_code == 404
+
+
+def test_a_refused_object_leaves_nothing_and_stops_no_other(teams, nova, imported):
+    teams.ok("POST", "/os-aggregates", {"aggregate": {"name": "taken"}})
+    nova.aggregate("taken", ["far"], tier="gold")
+    nova.aggregate("broken", ["far"], max_instances_per_host="many")
+    nova.flavor("retired", {}, disabled=True)
+    nova.add("key_pairs", "many", "windows", "x509", "certificate")
+    nova.add("key_pairs", "many", "empty", "ssh", None)
+    for number in range(101):
+        nova.add("key_pairs", "many", f"key{number}", "ssh", generate()[1])
+    report = imported(teams, "--yes", code=1)
+    refused = {name.split()[0] for name, each in report.items() if name and each["action"] == "refuse"}
+    assert refused == {"taken", "broken", "retired", "windows", "empty"}
+    assert len(teams.ok("GET", "/os-keypairs?user_id=many")["keypairs"]) == 101
+    assert "broken" not in str(teams.ok("GET", "/os-aggregates"))
+
+
+def test_each_setting_that_is_not_honoured_is_named(teams, nova, imported):
+    nova.conf.write_text(
+        f"{FILTERS}IsolatedHostsFilter\n[scheduler]\nenable_isolated_aggregate_filtering = true\n"
+        "[libvirt]\nimages_type = rbd\n[quota]\ncores = 20"
+    )
+    nova.aggregate("odd", ["h1.example.org"], io_ops_weight_multiplier="2", **{"trait:CUSTOM_A": "required"})
+    nova.flavor("noted", {"trait:CUSTOM_B": "forbidden", "site:price": "3"})
+    nova.add("quotas", "q", "injected_files", 1)
+    nova.add("quota_classes", "premium", "cores", 99)
+    nova.add("instance_groups", "apart")
+    report = imported(teams, "--dry-run")
+    report[None] = {"warnings": report[None]}
+    for name, texts in {
+        None: ("IsolatedHostsFilter", "enable_isolated_aggregate", "images_type", "server groups", "Keystone"),
+        "odd": ("io_ops_weight_multiplier", "CUSTOM_A", "does not match h1"),
+        "noted": ("CUSTOM_B", "site:price"),
+        "project q": ("injected_files",),
+        "default": ("premium",),
+    }.items():
+        assert [text for text in texts if text not in str(report[name]["warnings"])] == []
+    assert "[quota]cores" not in str(report)
