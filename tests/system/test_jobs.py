@@ -55,7 +55,8 @@ def test_three_members_queue_jobs_for_one_gpu_and_read_their_results_while_stopp
     assert (site.job(of_ana)["exit_code"], site.job(of_ana)["log"]) == (7, "loss  0.3\n")
     assert site.view(of_ana)["sentence"]["code"] == "stopped.job"
     assert site.codes(current=True) == ["job.failed"]
-    assert site.codes("bo") == ["started.after_wait", "job.succeeded"]
+    of_turn = [code for code in site.codes("bo") if not code.startswith("wanted.")]  # ali may be waiting behind bo
+    assert of_turn == ["started.after_wait", "job.succeeded"]
     site.audit()
 
 
@@ -150,7 +151,16 @@ def test_a_snapshot_leaves_the_job_running(site):
     assert Guest(site.cloud, server).do("createImage", {"name": "copy"}) == "ACTIVE"
     site.cloud.update_resources("h1")
     assert (site.job(server)["state"], site.run_count(server)) == ("running", 1)
+
+
+def test_a_server_is_neither_rescued_nor_given_away_until_its_job_has_ended(site):
+    server = site.sleeping(GPU)
+    give = ("PUT", f"/jetbridge/v1/servers/{server}/owner", {"user": "ali"}, "ana")
+    assert "has a job" in refused(site.send(*give))[1]
     assert "has a job" in refused(site.send("POST", f"/servers/{server}/action", {"rescue": None}))[1]
+    Guest(site.cloud, server).do("os-stop")
+    site.ok(*give)
+    assert [site.submit(server, "true", user=user).status_code for user in ("ana", "ali")] == [403, 202]
 
 
 def test_only_the_owner_of_a_stopped_server_submits(site):
