@@ -28,6 +28,7 @@ def test_a_member_follows_a_warning_to_the_server_dismisses_it_and_finds_it_in_t
     expect(bar).to_have_count(0)
 
     link(page, "Notices").click()
+    expect(page.locator("h1")).to_have_text("Notices")
     expect(row(page, NAME)).to_contain_text("Past")
     expect(page.locator("main")).not_to_contain_text("theirs")
     check_layout(page, "notices")
@@ -43,7 +44,7 @@ def test_a_member_sees_that_the_host_of_a_running_server_is_down(page, cloud):
         sign_in(page, cloud, "member", "servers")
         expect(server_row(page, "mine")).to_contain_text("Host down")
         link(server_row(page, "mine"), "mine").click()
-        expect(page.locator("main")).to_contain_text("The server's host is down. Ask an administrator.")
+        expect(page.locator("main .notice", has_text="host is down.")).to_contain_text("Ask an administrator.")
         expect(page.locator("main")).to_contain_text("Host down")
     finally:
         force_down(cloud, host, False)
