@@ -131,6 +131,14 @@ def test_a_server_is_launched_listed_stopped_and_deleted(laptop):
     assert name not in laptop.states()
 
 
+def test_a_time_is_shown_in_the_laptops_zone_with_its_summer_time(laptop):
+    program = (
+        "import sys; from jetbridge.cli.shared.times import local_time; print(*map(local_time, sys.argv[1:]), sep=',')"
+    )
+    shown = laptop.python(program, "2027-01-04T19:00Z", "2027-07-04T19:00Z", "1960-01-01T00:00Z", TZ="PST8PDT")
+    assert shown == b"2027-01-04 11:00 UTC-8,2027-07-04 12:00 UTC-7,1960-01-01 00:00 UTC\r\n"
+
+
 def test_a_port_is_forwarded(laptop):
     with laptop.start(laptop.command, "forward", "vm", "7", "--local-port", "0") as forward:
         try:

@@ -16,6 +16,7 @@ from jetbridge.sending.outbox import Outbox
 from tests.servers.mail import MailServer, Webhook
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.conftest import on_every_database
+from tests.system.jobs import Jobs
 from tests.system.queues import RELEASE, WAIT, gpus, limit
 from tests.system.reservations import in_hours, reservation_settings
 from tests.system.restores import back_up, restore
@@ -423,6 +424,7 @@ def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path,
     def arrives(title, user="ana"):
         site.until_sent(lambda: mail.having(title, to=address_of(user)), f"the mail has {title}")
         site.until_sent(lambda: webhook.having(title), f"the webhook has {title}")
+        site.cloud.execute_sql("DELETE FROM deliveries WHERE state = 'sent'")  # or the rate would make digests
 
     def record(kind, code, **fields):
         notice = Notice(code, kind, code, "h1", code, fields, utcnow())
@@ -465,15 +467,20 @@ def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path,
     site.pass_time(minutes=5)
     site.wait_released(server)
     arrives("train was stopped")
-    site.reserve(site.flavor(gpus(1)), name="class", start=in_hours(1))
+    cause_changes_by_colleagues(site, arrives)
+    reservation = site.reserve(site.flavor(gpus(1)), duration="1d", name="class", start=in_hours(1))
     site.pass_time(minutes=65)
     arrives("class has begun")
-    kept_out = site.join(site.flavor(gpus(1) | WAIT), "bo")
-    site.pass_time(minutes=20)
+    site.join(site.flavor(gpus(1) | WAIT), "bo")
+    site.pass_time(hours=2)
+    site.check_faults()
     arrives("is unused while others wait", "admin")
-    site.remove(kept_out)
+    site.ok("PATCH", f"/jetbridge/v1/reservations/{reservation['id']}", {"reservation": {"duration": "20h"}})
+    arrives("class was changed")
     site.set_device("h1", 1, "disable")
     arrives("class is at risk")
+    site.ok("DELETE", f"/jetbridge/v1/reservations/{reservation['id']}")
+    arrives("class was cancelled")
     with Webhook() as broken:
         site.add_chat(broken, "broken")
         broken.status = 404
@@ -483,3 +490,44 @@ def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path,
         site.ok("DELETE", f"{CHANNELS}/broken")
     assert {kind for (kind,) in site.cloud.sql("SELECT kind FROM notices")} == set(Kind)
     assert not mail.having("h2", to=address_of("ana"))
+
+
+def cause_changes_by_colleagues(site, arrives):
+    """Change what ana has in each way of which she is told. The GPU is free before and after."""
+    server = site.run(site.flavor(gpus(1)), name="shared")
+    project = site.ok("GET", f"/servers/{server}")["server"]["tenant_id"]
+    waiting = site.join(site.flavor(gpus(1) | WAIT), "bo")
+    site.check_faults()
+    arrives("Someone waits for a GPU of server shared")
+    site.remove(waiting)
+    site.ok("POST", f"/servers/{server}/action", {"reboot": {"type": "HARD"}}, "ali")
+    arrives("shared was restarted")
+    for is_down, title in ((True, "shared is down"), (False, "shared is back")):
+        site.set_service("h1", forced_down=is_down)
+        site.check_faults()
+        arrives(title)
+    site.ok("POST", f"/servers/{server}/action", {"lock": None})
+    arrives("shared was changed")
+    site.ok("DELETE", f"/servers/{server}")
+    arrives("shared was deleted")
+
+    gift = site.run(site.flavor({}), "ali", name="gift")
+    assert site.command_line("give", gift, "ana", user="ali") == 0
+    arrives("gift has a new owner")
+    Jobs(site.cloud).launch_job(site.flavor({}), "true", name="batch")
+    arrives("The job of server batch has ended")
+    site.ok("PUT", f"/os-quota-sets/{project}", {"quota_set": {"cores": 99}})
+    arrives("quota was changed")
+
+    volumes = f"{site.cloud.url}/volume/v3/volumes"
+    volume = f"{volumes}/{site.ok('POST', volumes, {'volume': {'size': 1, 'name': 'data'}}, 'ana')['volume']['id']}"
+
+    def wait_available():
+        site.cloud.until(lambda: site.ok("GET", volume)["volume"]["status"] == "available", "the volume is available")
+
+    wait_available()
+    site.ok("POST", f"{volume}/action", {"os-extend": {"new_size": 2}}, "ali")
+    arrives("data was changed")
+    wait_available()
+    site.ok("DELETE", volume, user="ali")
+    arrives("data was deleted")
