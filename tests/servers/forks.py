@@ -84,6 +84,7 @@ def run_as_command(
             os.close(file)
         os.environ.clear()
         os.environ.update(environment)
+        time.tzset()
         os.chdir(folder)
         ended = command()
         code = ended if isinstance(ended, int) else 0

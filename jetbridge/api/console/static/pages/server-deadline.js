@@ -3,7 +3,7 @@
 import { releasesOnStop } from "../components/flavors.js";
 import { changeButton, dialog, field } from "../components/forms.js";
 import { refreshAll, watched } from "../components/live.js";
-import { button, notice } from "../components/ui.js";
+import { button, mono, notice } from "../components/ui.js";
 import { can, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { time } from "../lib/format.js";
@@ -35,11 +35,13 @@ export function deadlineNotice(server, signal) {
     function extend() {
       const input = field("Extend by", h("input", { name: "extend", value: "1h", required: true }), [
         "For example 30m, 8h or 2d.",
-        latest && [" The flavor allows it until ", time(latest), "."],
+        latest && [" Members can extend it until ", time(latest), "."],
       ]);
       dialog(`Extend: ${server.name}`, input, "Extend", (values) => send("POST", path, values).then(refreshAll));
     }
     const mayExtend = can(EXTEND) && (latest !== deadline || can(`${EXTEND}:beyond_max`));
+    const hasOwnMaximum = server[OWN_LIMIT] || server.flavor.extra_specs?.["jetbridge:time_limit_max"];
+    const needsChoice = can(EXTEND) && !mayExtend && !hasOwnMaximum;
     const tone = (/** @type {string} */ end) => (Date.parse(end) - Date.now() < SOON_MS ? "warn" : "info");
     if (reservation_end && !(deadline && deadline < reservation_end))
       return notice(tone(reservation_end), "This server runs in a reservation", [
@@ -56,6 +58,7 @@ export function deadlineNotice(server, signal) {
           `It will be ${releasesOnStop(server) || server[OWN_LIMIT] ? "stopped" : "shelved"} on `,
           time(deadline),
           ". Its GPUs then become free for others, and its disk is kept.",
+          needsChoice && [" An administrator can let you extend it, with ", mono("jetbridge allow extend"), "."],
         ],
         mayExtend && button("Extend", extend),
       )
