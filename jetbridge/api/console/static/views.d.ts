@@ -72,6 +72,8 @@ type Results = {
   "POST /jetbridge/v1/network/offers": FloatingOfferResult;
   "GET /jetbridge/v1/network/refused": RefusedDestinationList;
   "GET /jetbridge/v1/notices": NoticeList;
+  "GET /jetbridge/v1/nova-import": ImportTarget;
+  "POST /jetbridge/v1/nova-import": ImportOutcomes;
   "GET /jetbridge/v1/partitions": PartitionList;
   "GET /jetbridge/v1/pools": PoolList;
   "GET /jetbridge/v1/queue": QueueView;
@@ -1074,8 +1076,35 @@ type ImagePublication = {
   replaced: ImageName[];
 };
 
+type ImportAlias = {
+  numa_policy: string;
+  properties: (Record<string, string | null>)[];
+};
+
+type ImportOutcome = {
+  action: "create" | "extend" | "same" | "keep" | "refuse";
+  detail: string;
+  warnings: string[];
+};
+
+type ImportOutcomes = {
+  outcomes: ImportOutcome[];
+};
+
 type ImportResult = {
   import: ImportedServer | ImportedVolume;
+};
+
+type ImportRules = {
+  aliases: Record<string, ImportAlias>;
+  pci_in_placement: boolean;
+  filters: string[];
+};
+
+type ImportTarget = {
+  rules: ImportRules;
+  uses_keystone: boolean;
+  enables_new_hosts: boolean;
 };
 
 type ImportedServer = {
