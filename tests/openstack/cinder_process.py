@@ -2,6 +2,10 @@
 
 # ruff: noqa: E402
 # isort: off
+import os
+
+os.environ["EVENTLET_THREADPOOL_SIZE"] = "0"  # an upload to Glance uses eventlet's pool, which hangs in native threads
+
 from cinder import monkey_patch
 
 monkey_patch.patch(backend="threading")
