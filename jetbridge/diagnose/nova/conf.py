@@ -29,7 +29,8 @@ DEFAULT_FILTERS = (
     "ServerGroupAntiAffinityFilter",
     "ServerGroupAffinityFilter",
 )
-_VERSIONS = {"identity": "3", "accelerator": "2"}
+_VERSIONS = {"identity": "/v3", "accelerator": "/v2"}
+"""They are not discovered, because Cyborg advertises a path that it may not serve."""
 
 Reader = Callable[..., Any]
 """Sends a GET with a path and query parameters, and returns the JSON. Raises ``ServiceUnavailable``."""
@@ -76,14 +77,16 @@ class NovaConf:
 
     def reader(self, section: str, service_type: str, credentials: str | None = None) -> Reader:
         """Return a reader of Keystone or Cyborg. ``credentials`` names another section to log in with."""
+        version = _VERSIONS[service_type]
 
         @cache
         def connection() -> adapter.Adapter:
-            return self._connect(section, service_type, credentials or section, None, version=_VERSIONS[service_type])
+            return self._connect(section, service_type, credentials or section, None)
 
         def get(path: str, **query: str | None) -> Any:
             try:
-                return connection().get(path, params=query, raise_exc=True).json()
+                root = (connection().get_endpoint() or "").rstrip("/").removesuffix(version)
+                return connection().get(root + version + path, params=query, raise_exc=True).json()
             except (exceptions.ClientException, ValueError) as error:
                 cause = str(error).rstrip(".")
                 raise ServiceUnavailable(
