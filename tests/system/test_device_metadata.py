@@ -1,9 +1,12 @@
 """What the config drive tells a guest about its ports. The simulator assigns no PCI addresses."""
 
 import json
+import re
+from pathlib import Path
 
 import pytest
 
+from tests.system import volumes
 from tests.system.cloud import VF_CARD, host, running
 from tests.system.logins import drive_files
 from tests.system.moves import Guest, post
@@ -53,3 +56,27 @@ def test_an_attached_port_is_listed_from_the_next_start(cloud):
     (device,) = devices_of(cloud)
     assert device["tags"] == ["data"]
     assert device["vlan"] == 42
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", ["direct", "direct-physical"])
+def test_tags_and_vlans_follow_a_server_through_its_life(launch, kind):
+    cloud = launch(
+        {"hosts": [host(name, [VF_CARD]) for name in ("h1", "h2")], "config": {"pci": {"device_spec": SPEC}}}
+    )
+    port = new_port(cloud, kind)
+    guest = volumes.boot(cloud, volumes.new("blank", tag="scratch"), networks=[{"port": port, "tag": "data"}])
+    for action, argument in (
+        ("rebuild", {"imageRef": cloud.image()}),
+        ("migrate", None),
+        ("revertResize", None),
+        ("rescue", {}),
+        ("unrescue", None),
+        ("migrate", None),
+        ("confirmResize", None),
+    ):
+        guest.do(action, argument)
+        drive = Path(re.search(r"""[^"']+/disk\.config""", guest.xml)[0])
+        disk, nic = json.loads(drive_files(drive)["openstack/latest/meta_data.json"])["devices"]
+        mac = cloud.client.get(f"{cloud.url}/network/v2.0/ports/{port}").json()["port"]["mac_address"]
+        assert (disk["tags"], nic["tags"], nic["vlan"], nic["mac"]) == (["scratch"], ["data"], 42, mac), action
