@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from jetbridge.config import options, process_options
 from jetbridge.config.ini import OUR_FILES, Entry, is_ours
 from jetbridge.config.named_sections import family_of
-from jetbridge.config.nova_options import PLACEMENT, REPLACEMENTS, Loss, losses
+from jetbridge.config.nova_options import IMPORTED, PLACEMENT, REPLACEMENTS, Loss, losses
 from jetbridge.findings import INFO, WARNING, Finding, Severity
 
 DEVICE_SECTIONS = ("pci", "devices", "filter_scheduler")
@@ -60,6 +60,8 @@ def _unsupported(entry: Entry, loss: Loss, severity: Severity) -> Finding:
     instead = REPLACEMENTS.get(entry.name)
     cause = f"{entry.label} is not supported by Jetbridge, so {loss.consequence}"
     fix = f"give Jetbridge {instead} instead" if instead else "check that you can run Jetbridge without it"
+    if entry.label in IMPORTED:
+        fix = "copy Nova's limits with `jetbridge nova import`, or set your own with `jetbridge quota set --default`"
     return Finding("config.unsupported", severity, entry.location, cause, fix)
 
 

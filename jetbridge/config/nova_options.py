@@ -68,7 +68,7 @@ _OPTIONS = {
     "a guest's TPM is not encrypted with a key from Barbican": {"libvirt": "swtpm_enabled=false"},
     "guests can get other metadata, keys or passwords": {
         "DEFAULT": """force_config_drive=false config_drive_format=iso9660 flat_injected=false password_length=12
-            dhcp_domain=novalocal""",
+            dhcp_domain=novalocal injected_network_template""",
         "api": """vendordata_providers=StaticJSON vendordata_dynamic_targets vendordata_jsonfile_path
             dhcp_domain=novalocal enable_instance_password=true""",
         "libvirt": "inject_password=false inject_key=false inject_partition=-2",
@@ -114,14 +114,29 @@ _OPTIONS = {
 """The options by consequence and section. After ``=`` come the values that need no warning, separated by ``|``:
 Nova's default, and those that say what Jetbridge does anyway."""
 
+_OLD_NAMES = {
+    ("DEFAULT", "console_token_ttl"): ("consoleauth", "token_ttl"),
+    ("DEFAULT", "vnc_enabled"): ("vnc", "enabled"),
+    ("DEFAULT", "notify_on_state_change"): ("notifications", "notify_on_state_change"),
+    ("DEFAULT", "notification_format"): ("notifications", "notification_format"),
+    ("DEFAULT", "notification_driver"): ("oslo_messaging_notifications", "driver"),
+    ("libvirt", "iscsi_transport"): ("libvirt", "iscsi_iface"),
+}
+"""The names that a long-lived nova.conf may still have, besides ``[DEFAULT]quota_*``."""
+
+_IMPORTED_QUOTAS = ("instances", "cores", "ram", "metadata_items", "key_pairs", "server_groups", "server_group_members")
+IMPORTED = {"[quota]driver"}.union(*({f"[quota]{name}", f"[DEFAULT]quota_{name}"} for name in _IMPORTED_QUOTAS))
+"""The options whose effect ``jetbridge nova import`` copies."""
+
 REPLACEMENTS = {
     "vcpu_pin_set": "[compute]cpu_dedicated_set and cpu_shared_set",
     "reserved_host_cpus": "[compute]cpu_shared_set",
+    "console_token_ttl": "[consoleauth]token_ttl",
+    "vnc_enabled": "[vnc]enabled",
     "instances_path": "--state-dir",
     "images_type": "servers that boot from Cinder volumes",
     "hw_machine_type": "images with the property hw_machine_type",
     "force_config_drive": "images with the property img_config_drive=mandatory",
-    **{name: f"`jetbridge quota set --default {name}=N`" for name in ("instances", "cores", "ram")},
     **{f"initial_{kind}_allocation_ratio": f"[DEFAULT]{kind}_allocation_ratio" for kind in ("cpu", "ram", "disk")},
 }
 
@@ -145,7 +160,9 @@ def losses() -> Mapping[tuple[str, str], Loss]:
             for word in words.split():
                 name, _, values = word.partition("=")
                 found[section, name] = Loss(consequence, tuple(values.split("|")))
-    return found
+                if section == "quota":
+                    found["DEFAULT", f"quota_{name}"] = found[section, name]
+    return found | {old: found[new] for old, new in _OLD_NAMES.items()}
 
 
 def _same_value(written: str, known: str) -> bool:

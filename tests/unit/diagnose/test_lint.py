@@ -69,6 +69,9 @@ def test_only_errors_fail_the_command_and_warnings_appear_at_start(tmp_path, cap
         ("[DEFAULT]\nresume_guests_state_on_host_boot", "False", "yes", "started"),
         ("[ephemeral_storage_encryption]\nenabled", "no", "True", "not encrypted"),
         ("[oslo_messaging_notifications]\ndriver", "noop", "messagingv2", "no notifications"),
+        ("[DEFAULT]\nquota_instances", "10", "30", "other limits"),
+        ("[DEFAULT]\nvnc_enabled", "true", "false", "other consoles"),
+        ("[DEFAULT]\nnotification_driver", "noop", "messagingv2", "no notifications"),
         ("[api]\nvendordata_jsonfile_path", "", "/etc/nova/vendor.json", "metadata"),
     ],
 )
