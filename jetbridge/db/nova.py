@@ -60,7 +60,8 @@ _FINISHED_MIGRATION_STATES = ("confirmed", "reverted", "error", "failed", "compl
 class NovaDatabase:
     """The API database or a cell database. All methods raise ``DatabaseUnusable``, which shows no password."""
 
-    def __init__(self, url: str) -> None:
+    def __init__(self, url: str, *, cells_needed: bool = True) -> None:
+        self._expected = "Nova's API database as --api-db" + (" and each cell's as --cell-db" if cells_needed else "")
         self._url = target = parse(url)
         if target.get_backend_name() == "sqlite":
             target = target.set(database=f"file:{quote(target.database or '')}", query={"mode": "ro", "uri": "true"})
@@ -184,7 +185,7 @@ class NovaDatabase:
             cause = " ".join(str(error.orig).split())
             raise DatabaseUnusable(
                 url=shown(self._url),
-                reason=f"{cause}. Pass Nova's API database as --api-db and each cell's as --cell-db, with SELECT rights",
+                reason=f"{cause}. Pass {self._expected}, with SELECT rights",
             ) from None
 
 

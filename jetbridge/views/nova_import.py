@@ -21,6 +21,8 @@ class ImportRules(TypedDict):
 
 class ImportTarget(TypedDict):
     rules: ImportRules
+    tuning: dict[str, float]
+    """The scheduler's weights and limits, by ``[section]name``."""
     uses_keystone: bool
     enables_new_hosts: bool
 

@@ -178,7 +178,7 @@ def test_each_setting_that_is_not_honoured_is_named(teams, nova, imported):
         "[libvirt]\nimages_type = rbd\n[quota]\ncores = 20"
     )
     nova.aggregate("odd", ["h1.example.org"], io_ops_weight_multiplier="2", **{"trait:CUSTOM_A": "required"})
-    nova.flavor("noted", {"trait:CUSTOM_B": "forbidden", "site:price": "3"})
+    nova.flavor("noted", {"trait:CUSTOM_B": "forbidden", "trait:STORAGE_DISK_SSD": "forbidden", "site:price": "3"})
     nova.add("quotas", "q", "injected_files", 1)
     nova.add("quota_classes", "premium", "cores", 99)
     nova.add("instance_groups", "apart")
@@ -187,9 +187,30 @@ def test_each_setting_that_is_not_honoured_is_named(teams, nova, imported):
     for name, texts in {
         None: ("IsolatedHostsFilter", "enable_isolated_aggregate", "images_type", "server groups", "Keystone"),
         "odd": ("io_ops_weight_multiplier", "CUSTOM_A", "does not match h1"),
-        "noted": ("CUSTOM_B", "site:price"),
+        "noted": ("CUSTOM_B", "STORAGE_DISK_SSD", "site:price"),
         "project q": ("injected_files",),
         "default": ("premium",),
     }.items():
         assert [text for text in texts if text not in str(report[name]["warnings"])] == []
     assert "[quota]cores" not in str(report)
+
+
+def test_supported_options_that_stay_behind_in_nova_conf_are_named(teams, nova, imported):
+    nova.conf.write_text(
+        "[filter_scheduler]\nmax_instances_per_host = 7\nhost_subset_size = 1\npci_in_placement = perhaps\n"
+        "[libvirt]\nnum_pcie_ports = 12"
+    )
+    warnings = str(imported(teams, "--dry-run")[None])
+    assert "max_instances_per_host is 7 in Nova, and 50 here" in warnings
+    assert "jetbridge.conf: [libvirt]num_pcie_ports" in warnings
+    assert "perhaps" in warnings
+    assert "host_subset_size" not in warnings
+
+
+def test_a_flavor_whose_id_is_taken_is_refused_until_it_has_a_copy(teams, nova, imported):
+    sizes = {"vcpus": 2, "ram": 512, "disk": 1}
+    teams.ok("POST", "/flavors", {"flavor": {"id": "m1", "name": "trial", **sizes}})
+    nova.flavor("m1", {})
+    assert "trial has its ID" in imported(teams, "--yes", "--only", "flavors", code=1)["m1"]["detail"]
+    teams.ok("POST", "/flavors", {"flavor": {"name": "m1", **sizes}})
+    assert imported(teams, "--yes", "--only", "flavors")["m1"]["action"] == "keep"

@@ -153,7 +153,10 @@ def import_(
             show_default=str(NOVA_CONF),
         ),
     ] = None,
-    only: Annotated[list[Kind] | None, typer.Option("--only", help="Copy only this kind. Can be repeated.")] = None,
+    only: Annotated[
+        list[Kind] | None,
+        typer.Option("--only", metavar="KIND", help=f"Copy only one of: {', '.join(Kind)}. Can be repeated."),
+    ] = None,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan.")] = False,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Import without asking.")] = False,
     as_json: Json = False,
@@ -177,7 +180,7 @@ def import_(
 
     conf, client = _conf(config_file), service.connect()
     target = client.nova_import.target()  # a GET comes first, because the catalog may have led the client to Nova
-    source = Source(conf, NovaDatabase(api_db), target)
+    source = Source(conf, NovaDatabase(api_db, cells_needed=False), target)
     readers = {
         Kind.AGGREGATES: source.aggregates,
         Kind.QUOTAS: source.quotas,

@@ -43,7 +43,10 @@ def run_import(
         objects = [{"kind": item.kind, "name": item.name, **outcome} for item, outcome in plan]
         print_json({"dry_run": dry_run, "objects": objects, "warnings": warnings})
     if any(outcome["action"] == "refuse" for _, outcome in plan):
-        note("correct the cause of each refusal and repeat the import, or create that object yourself")
+        note(
+            "leave the refused objects as they are in Nova, whose users depend on them."
+            " Correct Jetbridge and repeat the import, or create a corrected copy in Jetbridge"
+        )
         raise typer.Exit(FAILURE)
 
 

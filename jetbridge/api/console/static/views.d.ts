@@ -1103,6 +1103,7 @@ type ImportRules = {
 
 type ImportTarget = {
   rules: ImportRules;
+  tuning: Record<string, number>;
   uses_keystone: boolean;
   enables_new_hosts: boolean;
 };

@@ -20,7 +20,7 @@ from jetbridge.api.jetbridge.nova_import.importable import Importable, differenc
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.db import flavors as db
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Invalid, NotFound
+from jetbridge.errors import Conflict, Invalid, NotFound
 from jetbridge.model.flavor import Flavor
 from jetbridge.quota import objects
 from jetbridge.reasons import counted, some
@@ -48,9 +48,12 @@ class NovaFlavor(Importable):
         return Flavor(id=0, **self.model_dump(exclude={"projects", "profile_groups"}))
 
     def _existing(self, conn: Connection) -> Flavor | None:
+        if ours := db.named(conn, self.name):
+            return ours
         with suppress(NotFound):
-            return db.get(conn, self.flavorid)
-        return db.named(conn, self.name)
+            other = db.get(conn, self.flavorid)
+            raise Conflict(f"Flavor {other.name} has its ID {self.flavorid} here. Create {self.name} with another ID.")
+        return None
 
     def check(self, call: Call) -> None:
         """Refuse a new flavor for the same reasons as a boot would."""

@@ -22,6 +22,7 @@ from jetbridge.api.validation import shorten
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.import_rules import import_rules
+from jetbridge.scheduler.tuning import tuning
 from jetbridge.views.nova_import import ImportOutcome, ImportOutcomes, ImportTarget
 
 RULE = "jetbridge:nova:import"
@@ -61,6 +62,7 @@ def show_target(call: ComputeCall) -> ImportTarget:
     filters = services.bus.call(call.context, "scheduler", "describe_filters", {}, source="api", timeout=30.0)
     return {
         "rules": import_rules(services.aliases, filters.get("enabled", ()), pci_in_placement=settings.pci_in_placement),
+        "tuning": tuning(settings),
         "uses_keystone": settings.auth_strategy == "keystone",
         "enables_new_hosts": settings.enable_new_services,
     }
@@ -87,7 +89,8 @@ def _outcome(call: Call, given: NovaObject, *, dry_run: bool) -> ImportOutcome:
 
 
 def _invalid_field(problem: Mapping[str, Any]) -> str:
-    return f"{'.'.join(map(str, problem['loc']))} is {shorten(problem['input'])}: {problem['msg']}"
+    reason = problem["msg"].removeprefix("Value error, ")
+    return f"{'.'.join(map(str, problem['loc']))} is {shorten(problem['input'])}: {reason}"
 
 
 def _store(call: Call, item: Importable, *, dry_run: bool) -> ImportOutcome:

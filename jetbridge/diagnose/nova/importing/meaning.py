@@ -67,8 +67,10 @@ def flavor_refusals(specs: Mapping[str, str], nova: ImportRules, ours: ImportRul
 
 def flavor_warnings(specs: Mapping[str, str], ours: ImportRules) -> Iterator[str]:
     for key, value in specs.items():
-        if re.match("trait[^:]*:CUSTOM_", key):
+        if re.match("trait[^:]*:(?!HW_CPU_|HW_ARCH_|COMPUTE_)", key):
             yield f"{key}={value}: traits that you set in Placement are not copied. Set them before you enable a host"
+        elif re.match("trait[^:]*:COMPUTE_", key):
+            yield f"{key}={value}: hosts report fewer COMPUTE_ traits here. Check this one in Placement"
         elif re.match("resources[^:]*:(CUSTOM_|VGPU)", key):
             yield f"{key}={value}: each host decides what this class is. Configure it as under Nova"
         elif key == "hw:tpm_version":

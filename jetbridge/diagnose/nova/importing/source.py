@@ -9,11 +9,13 @@ from contextlib import suppress
 from functools import cached_property
 
 from jetbridge.accelerator.profile import PROFILE
+from jetbridge.config.nova_options import IMPORTED
+from jetbridge.config.sides import reported
 from jetbridge.db.nova import NovaDatabase, Row
 from jetbridge.diagnose.nova.conf import NovaConf, Reader
 from jetbridge.diagnose.nova.importing import meaning
 from jetbridge.diagnose.nova.importing.items import Item
-from jetbridge.diagnose.nova.importing.quotas import NOVA_DEFAULTS, read_quotas
+from jetbridge.diagnose.nova.importing.quotas import read_quotas
 from jetbridge.errors import PciInvalidAlias, ServiceUnavailable
 from jetbridge.findings import WARNING
 from jetbridge.model.import_rules import import_rules
@@ -21,9 +23,8 @@ from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.request import Alias
 from jetbridge.reasons import counted
 from jetbridge.scheduler.filters.loader import enabled_names
+from jetbridge.scheduler.tuning import tuning
 from jetbridge.views.nova_import import ImportRules, ImportTarget
-
-_IMPORTED_OPTIONS = {"[quota]driver"}.union(*({f"[quota]{name}", f"[DEFAULT]quota_{name}"} for name in NOVA_DEFAULTS))
 
 
 class Source:
@@ -38,10 +39,13 @@ class Source:
     def warnings(self) -> Iterator[str]:
         """Name what is not honoured and belongs to no single object."""
         yield from meaning.filter_warnings(self._rules, self._target["rules"])
+        yield from self._uncopied_options()
         for finding in self._conf.findings:
             is_lost = finding.severity is WARNING and finding.code in ("config.unsupported", "config.not-read")
-            if is_lost and finding.cause.split()[0] not in _IMPORTED_OPTIONS:
+            if is_lost and finding.cause.split()[0] not in IMPORTED:
                 yield f"{finding.location}: {finding.cause}; {finding.fix}"
+            elif finding.code == "config.value":
+                yield f"{finding.location}: {finding.cause}. The import assumes the default"
         if groups := self._database.server_group_count():
             yield f"server groups are not copied, and Nova has {counted(groups, 'group')}"
         if not self._target["uses_keystone"]:
@@ -51,6 +55,16 @@ class Source:
                 "a host that joins under another name than in Nova takes servers outside its aggregates."
                 " Set [DEFAULT]enable_new_services = false in jetbridge.conf"
             )
+
+    def _uncopied_options(self) -> Iterator[str]:
+        """Name the options that Jetbridge supports, but that its services do not get from nova.conf."""
+        settings, ours = self._conf.settings, self._target["tuning"]
+        written = {f"[{section}]{name}" for section, name in settings.origins}
+        for label, value in tuning(settings).items():
+            if label in written and ours.get(label, value) != value:
+                yield f"{label} is {value:g} in Nova, and {ours[label]:g} here. Set it in jetbridge.conf"
+        if labels := [f"[{section}]{name}" for section, names in reported(settings).items() for name in names]:
+            yield f"the options of hosts are not copied. Set these in each host's jetbridge.conf: {', '.join(labels)}"
 
     def aggregates(self) -> list[Item]:
         items = []
