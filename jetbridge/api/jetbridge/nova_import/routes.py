@@ -19,10 +19,10 @@ from jetbridge.api.jetbridge.nova_import.quotas import NovaQuota
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.api.validation import shorten
+from jetbridge.config.scheduler_tuning import tuning
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.import_rules import import_rules
-from jetbridge.scheduler.tuning import tuning
 from jetbridge.views.nova_import import ImportOutcome, ImportOutcomes, ImportTarget
 
 RULE = "jetbridge:nova:import"

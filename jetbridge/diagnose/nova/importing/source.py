@@ -10,6 +10,7 @@ from functools import cached_property
 
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.config.nova_options import IMPORTED
+from jetbridge.config.scheduler_tuning import tuning
 from jetbridge.config.sides import reported
 from jetbridge.db.nova import NovaDatabase, Row
 from jetbridge.diagnose.nova.conf import NovaConf, Reader
@@ -23,7 +24,6 @@ from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.request import Alias
 from jetbridge.reasons import counted
 from jetbridge.scheduler.filters.loader import enabled_names
-from jetbridge.scheduler.tuning import tuning
 from jetbridge.views.nova_import import ImportRules, ImportTarget
 
 
