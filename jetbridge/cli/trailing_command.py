@@ -16,4 +16,6 @@ class WithTrailingCommand(TyperCommand):
         command = ctx.params.get("command") or []
         if len(command) > after_hyphens and not ctx.resilient_parsing:
             ctx.fail(f"Got unexpected extra argument ({command[0]})")
+        if 0 < len(command) < after_hyphens and not ctx.resilient_parsing:  # the program was taken for the name
+            ctx.fail(f"Name the server before --, as in `{ctx.command_path} train -- python train.py`")
         return rest

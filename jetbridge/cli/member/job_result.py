@@ -35,6 +35,8 @@ def check_command(command: Sequence[str]) -> None:
     """Refuse a line for a shell in place of a program. It would fail only at its turn, perhaps hours later."""
     if not command[0]:
         raise CliError("the job's program is empty. Name it after --, as in `-- python train.py`", USAGE)
+    if command[0].startswith("-"):
+        raise CliError(f"{command[0]!r} is not a program's name. Write Jetbridge's own options before --", USAGE)
     if _SHELL_LINE.match(command[0]):
         line = " ".join([command[0], *map(shlex.quote, command[1:])])
         raise CliError(
