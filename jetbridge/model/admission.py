@@ -161,6 +161,7 @@ _NEED_THE_BOOT_DISK = (
 _NEW_LOGINS = (states.REKEY, states.CHANGE_PASSWORD)
 _OUTLAST_A_JOB = (states.RESCUE, states.REBUILD, states.RESIZE)
 """The release that follows a job would undo or confirm these."""
+_NOT_DURING_A_JOB = (*_OUTLAST_A_JOB, states.GIVE, states.CHANGE_FLAVOR)
 _ENDED_BY = {
     VmState.PAUSED: ["unpause"],
     VmState.SHELVED_OFFLOADED: ["unshelve"],
@@ -186,9 +187,9 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[Refusa
 
     if action.runs_job:
         yield from _job_objections(facts, caller)
+    if server.has_open_job and (action.transition in _NOT_DURING_A_JOB or action.without_gpus):
+        yield _has_job(server)  # the state's advice, to stop or to leave the queue, would cancel the job unannounced
     yield from _state_objections(action, facts)
-    if server.has_open_job and action.transition in (*_OUTLAST_A_JOB, states.GIVE):
-        yield _has_job(server)
     yield from _guest_objections(action, facts)
     yield from _eviction_objections(needs.overdue, facts, caller)
     for condition in needs.conditions:
@@ -220,6 +221,8 @@ def _job_objections(facts: Facts, caller: Caller) -> Iterator[Refusal]:
         yield refusals.RUNS_NO_JOBS.of(windows=facts.is_windows, old=server.lacks_login_hook)
     if conditions.is_not_running(server) and server.task_state is None:
         yield refusals.JOB_NEEDS_STOP.of(state=_plain_state(server), helped_by=["stop", "unpause"])
+    if server.vm_state is VmState.SHELVED_OFFLOADED and server.task_state is None:
+        yield refusals.JOB_NEEDS_STOP.of(state=_plain_state(server), helped_by=["unshelve"])
 
 
 def _has_job(server: Server) -> Refusal:

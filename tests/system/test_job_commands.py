@@ -73,6 +73,30 @@ def test_a_repeated_launch_keeps_its_queued_job_and_stop_cancels_that(site):
     assert (job(site)["state"], job(site)["cause"]) == ("not_run", "cancelled")
 
 
+def queue_job(site):
+    site.type("launch", "train", "--wait", "--", "true")
+    site.launch("other", user="bo")
+    site.type("run", "train", "--", "sleep", "infinity")
+    site.cloud.until(lambda: "waiting" in site.type("list").out, "the server waits")
+
+
+def test_no_advice_cancels_a_job_unannounced(site):
+    queue_job(site)
+    for words in (["start", "--without-gpus"], ["give", "ali", "--yes"], ["change-flavor", "gpu.GPU"]):
+        assert "cancels the job" in site.type(words[0], "train", *words[1:], code=1).err
+    assert "stops when that ends" in site.type("start", "train", "--no-wait").err
+    assert job(site)["state"] == "queued"
+
+
+def test_a_shelved_server_is_told_that_it_must_be_stopped(site):
+    site.type("launch", "train", "--wait", "--", "true")
+    server = site.view("train")["id"]
+    site.ok("POST", f"/servers/{server}/action", {"shelve": None}, "ana")
+    site.cloud.wait(server, "SHELVED_OFFLOADED")
+    refusal = site.type("run", "train", "--", "true", code=1).err
+    assert "needs a stopped server" in refusal and "jetbridge unshelve train" in refusal
+
+
 @pytest.mark.parametrize(
     ("words", "advice"),
     [

@@ -153,6 +153,8 @@ def start(
     def attempt(wait: str | None) -> ServerDetail:
         found = client.servers.show(uuid)
         action = _start_action(found, without_gpus=without_gpus, stay=stay, queue=wait)
+        if (job := found.get("job")) and job["state"] == "queued" and not without_gpus:
+            note("the server has a job, and stops when that ends")
         if found["vm_state"] == "error" and "reboot" not in action:
             run_action(client, uuid, {"os-stop": None}, None)
         return run_action(client, uuid, action, "runs", wait=not no_wait, as_json=as_json)
