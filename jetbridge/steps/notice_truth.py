@@ -66,6 +66,8 @@ def _topic(notice: Notice) -> str | None:
     """Of a subject's notices with one topic, only the newest is current. None is whether the server runs."""
     if notice.kind is Kind.CHANGED:
         return str(notice.fields.get("action", notice.code))
+    if notice.kind is Kind.JOB_ENDED:
+        return notice.kind.value
     return notice.code if notice.kind in (*LASTING, Kind.GIVEN, Kind.REACHABLE) else None
 
 

@@ -97,6 +97,14 @@ def test_a_shelved_server_is_told_that_it_must_be_stopped(site):
     assert "needs a stopped server" in refusal and "jetbridge unshelve train" in refusal
 
 
+def test_a_colleagues_stop_does_not_hide_the_notice_of_the_job(site):
+    site.type("launch", "train", "--", "sleep", "infinity")
+    site.cloud.until(lambda: job(site)["state"] == "running", "the job runs")
+    site.type("stop", "train", "--yes", user="ali")
+    notices = site.type("notices").out
+    assert "ali stopped" in notices and "jetbridge logs train" in notices
+
+
 @pytest.mark.parametrize(
     ("words", "advice"),
     [
