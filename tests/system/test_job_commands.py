@@ -1,6 +1,8 @@
 """`jetbridge run`, `logs` and `launch -- COMMAND`, with simulated guests."""
 
 import json
+import subprocess
+import sys
 
 import pytest
 
@@ -103,6 +105,16 @@ def test_a_colleagues_stop_does_not_hide_the_notice_of_the_job(site):
     site.type("stop", "train", "--yes", user="ali")
     notices = site.type("notices").out
     assert "ali stopped" in notices and "jetbridge logs train" in notices
+
+
+def test_a_wait_for_a_job_whose_server_is_deleted_ends_without_an_exit_code(site):
+    queue_job(site)
+    command = [sys.executable, "-m", "jetbridge.cli.main", *site.words("logs", "train", "--wait")]
+    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as waiting:
+        progress = waiting.stderr.readline()
+        site.type("delete", "train", "--yes")
+        assert "in the queue" in progress and "was deleted" in waiting.stderr.read()
+    assert waiting.returncode == 125
 
 
 @pytest.mark.parametrize(

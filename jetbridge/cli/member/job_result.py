@@ -73,6 +73,10 @@ def wait_and_exit(client: Client, uuid: str, key: str, job_id: str, *, as_json: 
         again, stop = command_for("logs", key), command_for("stop", key)
         watch.tell(f"The job goes on. `{again} --wait` waits again, and `{stop}` cancels it.")
         raise
+    except CliError as error:
+        if error.code != NOT_FOUND:
+            raise
+        raise CliError(f"server {cell(key)} was deleted, and its job with it", NO_EXIT_CODE) from None
     job = job_of(client, uuid, key)
     if job["id"] != job_id:
         raise CliError("the job has ended, and a newer one has replaced it. See `jetbridge notices`", NO_EXIT_CODE)
@@ -109,6 +113,8 @@ def _progress(server: ServerView, message: str) -> tuple[object, str]:
     """Return what identifies the present step, and its text. An expected start moves too often to count as a step."""
     if is_waiting(server) and (sentence := server["sentence"]):
         return (sentence["code"], sentence["fields"].get("position")), said(sentence, advice=False)
-    if server["readiness"]["state"] in BOOTING:
+    if server["job"] and server["job"]["state"] == "queued":  # before the queue, or after it
+        message = "The server's start is being prepared."
+    elif server["readiness"]["state"] in BOOTING:
         message = server["readiness"]["message"]
     return message, message
