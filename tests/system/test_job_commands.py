@@ -96,7 +96,8 @@ def test_a_shelved_server_is_told_that_it_must_be_stopped(site):
     site.ok("POST", f"/servers/{server}/action", {"shelve": None}, "ana")
     site.cloud.wait(server, "SHELVED_OFFLOADED")
     refusal = site.type("run", "train", "--", "true", code=1).err
-    assert "needs a stopped server" in refusal and "jetbridge unshelve train" in refusal
+    assert "needs a stopped server" in refusal
+    assert "jetbridge unshelve train" in refusal
 
 
 def test_a_colleagues_stop_does_not_hide_the_notice_of_the_job(site):
@@ -104,7 +105,8 @@ def test_a_colleagues_stop_does_not_hide_the_notice_of_the_job(site):
     site.cloud.until(lambda: job(site)["state"] == "running", "the job runs")
     site.type("stop", "train", "--yes", user="ali")
     notices = site.type("notices").out
-    assert "ali stopped" in notices and "jetbridge logs train" in notices
+    assert "ali stopped" in notices
+    assert "jetbridge logs train" in notices
 
 
 def test_a_wait_for_a_job_whose_server_is_deleted_ends_without_an_exit_code(site):
@@ -113,7 +115,8 @@ def test_a_wait_for_a_job_whose_server_is_deleted_ends_without_an_exit_code(site
     with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as waiting:
         progress = waiting.stderr.readline()
         site.type("delete", "train", "--yes")
-        assert "in the queue" in progress and "was deleted" in waiting.stderr.read()
+        assert "in the queue" in progress
+        assert "was deleted" in waiting.stderr.read()
     assert waiting.returncode == 125
 
 
