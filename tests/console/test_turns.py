@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from jetbridge.db.clock import utcnow
-from tests.console.conftest import cloud_with_users
+from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import (
     accept_licence,
     act,
@@ -161,6 +161,16 @@ def test_a_refused_reservation_offers_the_earliest_time_and_the_timeline_shows_b
     assert second["width"] == pytest.approx(3 * first["width"], rel=0.05)
     confirm(page, "Delete", "Delete: paper")
     expect(page.locator(".calendar strong")).to_have_text(["thesis"])
+
+
+def test_the_dialogs_of_someone_elses_reservation_name_its_owner(page, cloud):
+    body = {"reservation": {"flavor": "t4.x1", "start": "now", "duration": "2h", "name": "paper"}}
+    cloud.client.post(f"{cloud.url}/jetbridge/v1/reservations", json=body, auth=("member", PASSWORD)).raise_for_status()
+    sign_in(page, cloud, "admin", "queue")
+    for label in "Change end: paper", "Delete: paper":
+        button(page, label).click()
+        expect(page.get_by_role("dialog")).to_contain_text("This reservation belongs to member")
+        page.keyboard.press("Escape")
 
 
 def test_a_refused_extension_offers_the_latest_end(page, cloud):

@@ -143,6 +143,25 @@ def test_a_member_cannot_tell_another_projects_server_from_none(site, enter, com
         assert (code, text.replace(key, unknown)) == enter(command, unknown, "bo")
 
 
+def test_a_colleagues_reservation_is_not_changed_unasked(site, enter):
+    create = f"reservation create --flavor {site.gpu} --start +2d --duration 2h --name {{}}"
+    enter("deadline {} --limit 1d --yes", "holder")
+    assert enter(create, "paper", "ana")[0] == 0
+    before = enter("reservation show {}", "paper", "ali", answer=None)
+    assert re.search("^owner +ana$", before[1], re.MULTILINE)
+    for command in ("change {} --shorten 1h", "change {} --extend 1h", "delete {}"):
+        code, text = enter(f"reservation {command}", "paper", "ali")
+        assert code == 1
+        assert "Continue with ana's reservation?" in text
+    assert enter("reservation show {}", "paper", "ali", answer=None) == before
+
+    shorten = "reservation change {} --shorten 10m"
+    for key, user, piped in (("paper", "ana", False), ("paper --yes", "ali", False), ("paper", "ali", True)):
+        code, text = enter(shorten, key, user, piped=piped)
+        assert (code, "reservation paper belongs to ana" in text) == (0, user == "ali")
+    assert "cancelled reservation paper" in enter("reservation delete {}", "paper", "ali", answer="y\n")[1]
+
+
 def test_a_yes_or_a_script_changes_another_projects_server(site, enter):
     for key, answer in (
         ("train", "y\n"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Annotated
 
@@ -17,12 +18,14 @@ from jetbridge.cli.shared.times import local_time, table_time, with_local_times
 from jetbridge.cli.shared.typed_times import TIME_HELP, with_zone
 
 if TYPE_CHECKING:
+    from jetbridge.client.api import Client
     from jetbridge.views.reservations import ReservationView
 
 reservation = typer.Typer(no_args_is_help=True, help="Reserve GPUs for a period.")
 
 Key = Annotated[str, typer.Argument(metavar="RESERVATION", help="Name or id.")]
 
+_OVER = ("ended", "cancelled")
 _JUST_NOW = timedelta(minutes=4)
 """A time of day that has just passed means today. The API accepts a start of up to five minutes ago."""
 
@@ -121,8 +124,9 @@ def show(service: Service, key: Key, as_json: Json = False) -> None:
 
       jetbridge reservation show workshop
     """
-
-    _print_one(service.connect().reservations.show(key), as_json)
+    client = service.connect()
+    found = client.reservations.show(key)
+    _print_one(found, as_json, owner=None if as_json else _owner(client, found))
 
 
 @reservation.command()
@@ -135,7 +139,9 @@ def change(
     duration: Annotated[str | None, typer.Option(help="The whole length, from its start.")] = None,
     end: Annotated[str | None, typer.Option(help=f"A time {TIME_HELP}")] = None,
     as_json: Json = False,
-    yes: own_servers.Yes = False,
+    yes: Annotated[
+        bool, typer.Option("--yes", "-y", help="Do not ask before changing someone else's reservation or server.")
+    ] = False,
 ) -> None:
     """Extend or shorten a reservation.
 
@@ -158,16 +164,17 @@ def change(
         by = -_delta("--shorten", shorten)
     client = service.connect()
     reservations = client.reservations
-    if extend is None:  # its servers may stop sooner
-        own_servers.require_consent(client, [each["id"] for each in reservations.show(key)["servers"]], yes=yes)
+    found = reservations.show(key)
+    may_stop_sooner = [each["id"] for each in found["servers"]] if extend is None else []
+    _require_consent(client, found, may_stop_sooner, yes=yes)
 
     def earliest_end() -> datetime:
-        return max(datetime.fromisoformat(reservations.show(key)["start"]), datetime.now(UTC))
+        return max(datetime.fromisoformat(found["start"]), datetime.now(UTC))
 
     if end is not None:
         end = with_zone("--end", end, earliest_end)
     elif by is not None:
-        end = f"{datetime.fromisoformat(reservations.show(key)['end']) + by:%Y-%m-%dT%H:%M:%SZ}"
+        end = f"{datetime.fromisoformat(found['end']) + by:%Y-%m-%dT%H:%M:%SZ}"
     _print_one(reservations.change(key, end=end, duration=duration), as_json)
 
 
@@ -176,7 +183,10 @@ def change(
 def delete(
     service: Service,
     key: Key,
-    yes: Annotated[bool, typer.Option("--yes", help="Also if servers run in it. They are stopped.")] = False,
+    yes: Annotated[
+        bool,
+        typer.Option("--yes", "-y", help="Do not ask if it is someone else's, and stop the servers that run in it."),
+    ] = False,
     as_json: Json = False,
 ) -> None:
     """Cancel a reservation.
@@ -194,13 +204,43 @@ def delete(
     names = with_owners(client, {each["id"]: each["name"] for each in found["servers"]})
     if names and not yes:
         raise CliError(f"cancelling reservation {key} stops its servers ({names}): add --yes to confirm", USAGE)
+    _require_consent(client, found, [], yes=yes)
     client.reservations.delete(found["id"])
     if as_json:
         print_json({"id": found["id"], "stopping": found["servers"]})
-    elif found["status"] in ("ended", "cancelled"):
+    elif found["status"] in _OVER:
         note(f"reservation {key} has already ended")
     else:
         note(f"cancelled reservation {key}" + (f"; stopping {names}" if names else ""))
+
+
+def _owner(client: Client, view: ReservationView) -> str:
+    """Return the owner's name, which only the list has, or else the ID."""
+    with suppress(CliError):
+        for each in client.reservations.list(ended=view["status"] in _OVER)["reservations"]:
+            if each["id"] == view["id"]:
+                return each.get("user", view["user_id"])
+    return view["user_id"]
+
+
+def _is_own(client: Client, view: ReservationView) -> bool:
+    with suppress(CliError):  # the access rules of a Keystone credential may forbid this request
+        return view["user_id"] == client.console.session()["user_id"]
+    return False
+
+
+def _require_consent(client: Client, view: ReservationView, servers: list[str], *, yes: bool) -> None:
+    """Name the other people who own the reservation or these servers, and ask once."""
+    from jetbridge.cli.shared.output import cell, note
+
+    if view["status"] in _OVER or _is_own(client, view):
+        own_servers.require_consent(client, servers, yes=yes)
+        return
+    owner = cell(_owner(client, view))
+    note(f"reservation {cell(view['name'] or view['id'])} belongs to {owner}")
+    own_servers.require_consent(client, servers, yes=True)
+    if not yes:
+        own_servers.ask_to_continue(f"{owner}'s reservation")
 
 
 def _start(text: str) -> str:
@@ -231,7 +271,7 @@ def _status(view: ReservationView) -> str:
     return f"{view['status']}{', at risk' if view['at_risk'] else ''}"
 
 
-def _print_one(view: ReservationView, as_json: bool) -> None:
+def _print_one(view: ReservationView, as_json: bool, *, owner: str | None = None) -> None:
     from jetbridge.cli.shared.output import print_json, print_table
 
     if as_json:
@@ -252,6 +292,8 @@ def _print_one(view: ReservationView, as_json: bool) -> None:
         fields["carrying on"] = ", ".join(each["name"] for each in view["carrying_on"])
     if "hosts" in view:
         fields["hosts"] = ", ".join(dict.fromkeys(view["hosts"]))
+    if owner:
+        fields["owner"] = owner
     print_table(("FIELD", "VALUE"), fields.items(), empty="")
     _warn_at_risk([view])
 

@@ -69,11 +69,14 @@ def require_consent(client: Client, uuids: list[str], *, yes: bool) -> None:
     theirs = [each for each in found if each and not is_own(client, each)]
     for each in theirs:
         _name_owner(each)
+    if theirs and not yes:
+        ask_to_continue(f"{cell(theirs[0]['user'])}'s server" if len(theirs) == 1 else "those servers")
+
+
+def ask_to_continue(subject: str) -> None:
     # A script that captures the output may still have the terminal as its input.
-    if theirs and not yes and sys.stdin.isatty() and sys.stdout.isatty():
-        subject = f"{cell(theirs[0]['user'])}'s server" if len(theirs) == 1 else "those servers"
-        if not typer.confirm(f"Continue with {subject}?"):
-            raise CliError("nothing was changed")
+    if sys.stdin.isatty() and sys.stdout.isatty() and not typer.confirm(f"Continue with {subject}?"):
+        raise CliError("nothing was changed")
 
 
 def _look_up(client: Client, key: str, others: Others, deleted_too: bool) -> Resolved:

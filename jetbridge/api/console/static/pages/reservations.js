@@ -1,10 +1,10 @@
 // The timeline of reservations, and the dialogs that create, change and delete one.
 
 import { flavorSummary, loadCapacity } from "../components/flavors.js";
-import { changeButton, deleteButton, field, number, select } from "../components/forms.js";
+import { changeButton, field, number, select } from "../components/forms.js";
 import { live } from "../components/live.js";
 import { ofOwner, ownerWarnings } from "../components/owners.js";
-import { actions, badge, card, empty, hint, link, mono } from "../components/ui.js";
+import { actions, badge, card, empty, hint, link, mono, notice } from "../components/ui.js";
 import { ApiError, can, get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { counted, duration, localValue, time, zoneName } from "../lib/format.js";
@@ -88,11 +88,18 @@ const stateOf = ({ at_risk, status }) =>
 
 const yourTime = () => `Your local time, which is ${zoneName(new Date())} today`;
 
+/** Names the other people who own the reservation or its servers. @param {ListedReservation} reservation */
+const warningsOf = async ({ user, user_id, servers }) => [
+  user_id !== session.user_id && notice("warn", `This reservation belongs to ${user}`),
+  ...(await ownerWarnings(servers.map((each) => each.id))),
+];
+
 /** @param {ListedReservation} reservation */
-function endButton({ id, name, flavor, end, servers }) {
+function endButton(reservation) {
+  const { id, name, flavor, end } = reservation;
   const input = h("input", { name: "end", type: "datetime-local", required: true });
   async function fields() {
-    const warnings = await ownerWarnings(servers.map((each) => each.id));
+    const warnings = await warningsOf(reservation);
     input.value = localValue(new Date(end));
     return [warnings, field("End", input, `${yourTime()}. The reservation's servers run until then.`)];
   }
@@ -111,15 +118,17 @@ function endButton({ id, name, flavor, end, servers }) {
 }
 
 /** @param {ListedReservation} reservation */
-function removeButton({ id, name, flavor, status, servers }) {
+function removeButton(reservation) {
+  const { id, name, flavor, status } = reservation;
   const effect =
     status === "active"
       ? "Its running servers are stopped and released. They keep their disks."
       : "Its GPUs become free for others.";
-  const stopped = servers.map((each) => each.id);
+  const fields = async () => [await warningsOf(reservation), h("p", "", effect)];
+  const submit = () => send("DELETE", url(RESERVATIONS, id));
   return (
     can("jetbridge:reservations:delete") &&
-    deleteButton(name || flavor.name, effect, url(RESERVATIONS, id), "Delete", stopped)
+    changeButton("Delete", name || flavor.name, fields, submit, "Delete", "danger")
   );
 }
 
