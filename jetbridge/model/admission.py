@@ -304,6 +304,8 @@ def _state_cause(transition: states.Transition, facts: Facts) -> tuple[refusals.
     server = facts.server
     # Leaving the queue helps if only the wait is in the way. It is also what the caller of a stop wants.
     leaving_helps = server.vm_state in (*transition.vm_states, VmState.BUILDING) or transition is states.STOP
+    if transition is states.GIVE and server.vm_state is VmState.BUILDING:
+        leaving_helps = False  # a new server leaves by being deleted
     leave = [_leave_queue(server)] if leaving_helps else []
     if _waits_for_devices(facts):
         return refusals.WAITING, leave
@@ -320,7 +322,7 @@ def _state_code(transition: states.Transition, facts: Facts) -> tuple[str, str |
     """Return the code of the sentence, and its remedy if no action helps."""
     server = facts.server
     if _waits_for_devices(facts):
-        return "refused.waiting", None
+        return "refused.waiting", "retry" if transition is states.GIVE else None
     if server.task_state is not None:
         return "refused.busy", None
     if server.launched_at is None and server.vm_state is VmState.ERROR:

@@ -99,10 +99,12 @@ def test_a_waiting_server_is_refused_and_a_released_one_is_not(site):
     site.type("start", "train", "--queue", "1h", "--no-wait")
     site.wait_queued(site.train)
     site.join(site.flavors["gpu.GPU"], "ana", name="new", hints={"wait": "1h"})
-    for name in ("train", "new"):
-        assert "waiting for its turn" in site.type("give", name, "ali", code=1).err
+    for name, advice in (("train", "You can leave the queue"), ("new", "Try again later")):
+        refusal = site.type("give", name, "ali", code=1).err
+        assert f"waiting for its turn in the queue. {advice}" in refusal
+        assert "delete" not in refusal
     site.type("stop", "train")
-    site.type("give", "train", "ali")
+    assert site.type("give", "train", "ali").err.endswith("--replace`\n")
     assert site.view("train")["user"] == "ali"
 
 
