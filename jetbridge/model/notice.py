@@ -170,7 +170,8 @@ class Notice:
 
     @property
     def title(self) -> str:
-        return _TITLES[self.kind].format(" ".join(self.name.split()))
+        title = "Reservation {} was made" if self.code == "reservation.made" else _TITLES[self.kind]
+        return title.format(" ".join(self.name.split()))
 
     @property
     def is_warning(self) -> bool:

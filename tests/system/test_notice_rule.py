@@ -271,6 +271,8 @@ def test_a_reservation_for_a_colleagues_server_concerns_both(site):
     site.do("ana", server, "os-stop")
     new = {"server": server, "start": in_hours(5), "duration": "1h", "name": "later"}
     site.ok("POST", "/jetbridge/v1/reservations", {"reservation": new}, "ali")
+    [made] = site.ok("GET", "/jetbridge/v1/notices", user="ana")["notices"]
+    assert made["title"] == "Reservation later was made"
     site.ok("DELETE", "/jetbridge/v1/reservations/later")
     assert site.codes() == ["reservation.made", "reservation.cancelled"]
     assert site.codes("ali") == site.codes(current=True) == ["reservation.cancelled"]
