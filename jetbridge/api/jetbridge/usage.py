@@ -96,7 +96,7 @@ def _group_view(values: Iterable[tuple[Grouping, str]], names: Names, servers: M
         if grouping == "project":
             group["project"], ids["project_id"] = names.projects.get(value, value), value
         elif grouping == "user":
-            group["user"], ids["user_id"] = names.users.get(value, value), value
+            group["user"], ids["user_id"] = names.user(value), value
         elif grouping == "server":
             group["server"], ids["server_id"] = servers.get(value, value), value
         else:
