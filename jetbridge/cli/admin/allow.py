@@ -37,7 +37,8 @@ def allow(
     service: Service,
     what: Annotated[What | None, typer.Argument(metavar="[WHAT]", help="extend, grow-disk, reserve or names.")] = None,
     amount: Annotated[
-        str | None, typer.Argument(help="For extend, a duration such as 16h. For grow-disk, GiB or unlimited.")
+        str | None,
+        typer.Argument(metavar="[AMOUNT]", help="For extend, a duration such as 16h. For grow-disk, GiB or unlimited."),
     ] = None,
     off: Annotated[bool, typer.Option("--off", help="Take the choice back.")] = False,
     as_json: Json = False,
