@@ -19,7 +19,7 @@ from jetbridge.errors import DomainNotFound, GuestXmlInvalid, JetbridgeError
 from jetbridge.model import states
 from jetbridge.model.adoption import Goal, Guest, nic_differences, of_guest
 from jetbridge.model.claim import Claim, Role
-from jetbridge.model.footprint import wants_devices
+from jetbridge.model.footprint import frees_devices
 from jetbridge.model.restore_hold import GuestReport
 from jetbridge.rpc import replies
 from jetbridge.steps import noted_changes
@@ -169,13 +169,14 @@ def _changes(host: AgentHost, view: HostView) -> replies.GuestChanges:
 
 def _goal(host: AgentHost, claim: Claim, info: DomainInfo, xml: str, *, has_new_flavor: bool) -> Goal | None:
     # Ports and drives stay with a released server, and some ports are no host devices in the definition.
-    kept = {address for driver in host.drivers_of(claim) for address in driver.kept(None, claim)}
+    kept = {name: request for driver in host.drivers_of(claim) for name, request in driver.kept(None, claim).items()}
     guest = Guest(
         is_running=info.state in RUNNING,
-        devices=frozenset((*hostdevs_of(xml), *mdevs_of(xml))) - kept,
+        devices=frozenset((*hostdevs_of(xml), *mdevs_of(xml))).difference(kept),
         has_new_flavor=has_new_flavor,
     )
-    return of_guest(guest, claim.server, frozenset(host.functions_of(claim)) - kept, wants_devices(claim.spec))
+    recorded = frozenset(host.functions_of(claim)).difference(kept)
+    return of_guest(guest, claim.server, recorded, frees_devices(claim.spec, kept.values()))
 
 
 def _idle_guests(view: HostView) -> list[tuple[Claim, DomainInfo]]:

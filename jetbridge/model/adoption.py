@@ -11,7 +11,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from jetbridge.model.disk import DiskKind, UnusedDisk
-from jetbridge.model.server import Footprint, Server
+from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.pci.port import VnicType
 
 
@@ -107,14 +107,19 @@ def of_guest(guest: Guest, server: Server, recorded: frozenset[str], wants_devic
     """Compare a guest with its server and the ``recorded`` devices. Return None if they agree.
 
     A guest may have more devices than are recorded, because an administrator can add some by hand.
+    A start binds accelerators and ports before it renews a stale definition. If the definition is recorded as stale,
+    a guest that runs or has more devices therefore has bindings that the database may lack.
     """
     lacks_devices = not recorded <= guest.devices
     if not guest.is_running:
-        return Goal.RELEASED if guest.has_new_flavor or (lacks_devices and not server.stale_definition) else None
+        gained_devices = recorded < guest.devices and not server.is_released
+        differs = gained_devices if server.stale_definition else lacks_devices
+        return Goal.RELEASED if guest.has_new_flavor or differs else None
     if guest.has_new_flavor:
         return Goal.RUNNING
     regained_devices = server.footprint is Footprint.WITHOUT_GPUS and wants_devices and bool(guest.devices)
-    if not (server.is_released or lacks_devices or regained_devices):
+    was_started = server.is_released or (server.stale_definition and server.vm_state is not VmState.RESCUED)
+    if not (was_started or lacks_devices or regained_devices):
         return None
     return Goal.WITHOUT_GPUS if wants_devices and not guest.devices else Goal.RUNNING
 

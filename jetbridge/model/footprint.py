@@ -162,5 +162,11 @@ def wants_devices(spec: RequestSpec) -> bool:
     return any(not each.from_port for each in full.pci_requests) or any(each.resources for each in full.groups)
 
 
+def frees_devices(spec: RequestSpec, kept: Collection[str]) -> bool:
+    """Return whether the server's flavor asks for devices that a release frees. ``kept`` is as for ``reduced``."""
+    omitted = reduced(spec, Footprint.WITHOUT_GPUS, kept).omitted
+    return omitted is not None and bool(omitted.pci_requests or omitted.groups)
+
+
 def releases_on_stop(flavor: Flavor) -> bool:
     return lenient_bool(flavor.extra_specs.get(RELEASE_KEY, ""))

@@ -408,6 +408,41 @@ def test_a_cancelled_build_keeps_no_accelerator_when_its_server_is_adopted_as_re
     check_agreement(cloud)
 
 
+@pytest.mark.parametrize(
+    ("kind", "work", "status"),
+    [
+        ("accelerator", release_and_start, "ACTIVE"),
+        ("accelerator", release_and_start, "SHUTOFF"),
+        ("accelerator", shelve_and_unshelve, "ACTIVE"),
+        ("accelerator-port", release_and_start, "ACTIVE"),
+        *((kind, migrate, "ACTIVE") for kind in KINDS),
+    ],
+)
+def test_a_guest_is_adopted_with_the_devices_that_were_not_bound_yet_at_the_backup(launch, kind, work, status):
+    cloud = launch(every_kind())
+    prepare(cloud)
+    backups, guest = Backups(cloud), Guest.boot(cloud, KINDS[kind], port=kind if "port" in kind else None)
+    backups.recording = True
+    work(cloud, guest)
+    backups.recording = False
+    if status == "SHUTOFF":
+        guest.do("os-stop")
+    bindings = "SELECT (SELECT COUNT(*) FROM server_arqs), (SELECT claim_uuid FROM virtual_interfaces), footprint"
+    before = cloud.sql(f"{bindings} FROM instances")
+    restore(cloud, *backups.at("spawn"))
+    assert run(["adopt", "--yes", "--url", cloud.url]) == 0
+    assert guest.wait_stable() == status
+    if status == "SHUTOFF":
+        assert not guest.devices
+        guest.do("os-start")
+    assert cloud.sql(f"{bindings} FROM instances") == before
+    assert (len(guest.devices), guest.read()) == (1, guest.id)
+    if work is shelve_and_unshelve:  # the restore keeps the shelved image
+        [image] = unused_disks(cloud)
+        cloud.client.delete(f"{cloud.url}/jetbridge/v1/disks/{image['id']}").raise_for_status()
+    check_agreement(cloud)
+
+
 @pytest.fixture(params=["moved", "deleted"])
 def left_behind(launch, request):
     """Return a cloud, and a backup in which h1 has failed to remove an old guest with every kind of device."""
