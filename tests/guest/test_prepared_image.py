@@ -23,7 +23,7 @@ token = pathlib.Path("{JUPYTER_TOKEN}")
 kernel = json.load(urllib.request.urlopen("http://127.0.0.1:{JUPYTER_PORT}/api/kernels?token=" + token.read_text(), b""))
 client = jupyter_client.BlockingKernelClient()
 client.load_connection_file(token.with_name("kernel-" + kernel["id"] + ".json"))
-client.start_channels()
+client.start_channels(hb=False)  # a kernel that starts slowly would count as dead
 client.wait_for_ready(500)
 client.execute_interactive("import train", timeout=500)
 """
