@@ -15,11 +15,6 @@ class ProcessOptions:
         "[DEFAULT]service_down_time", 60, "Heartbeat timeout in seconds. After it, a service counts as down."
     )
     report_interval: int = integer("[DEFAULT]report_interval", 10, "Seconds between two heartbeats of a service.")
-    enable_new_services: bool = flag(
-        "[DEFAULT]enable_new_services",
-        True,
-        "If false, a new host is disabled, and takes no server until an admin enables its compute service.",
-    )
     debug: bool = flag("[DEFAULT]debug", False, "Write debug lines to the log.")
     keep_days: int = integer(
         "[jetbridge]keep_days", 14, "Days to keep scheduling results and request traces (journeys)."
@@ -98,6 +93,11 @@ class ProcessOptions:
         "Also read from nova.conf.",
         minimum=0,
         maximum=MAX_INT,
+    )
+    enable_new_services: bool = flag(
+        "[DEFAULT]enable_new_services",
+        True,
+        "If false, a new host is disabled, and takes no server until an admin enables its compute service.",
     )
 
 
