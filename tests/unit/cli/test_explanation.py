@@ -97,8 +97,8 @@ def test_flavor_warnings_are_shown() -> None:
 
 def test_each_attempt_has_its_own_heading() -> None:
     text = explain(verdict(passed=True), verdict(passed=True, attempt=2, request_id="req-2"))
-    assert "attempt 1, 2026-01-01T00:00:00Z, req-1" in text
-    assert "attempt 2, 2026-01-01T00:00:00Z, req-2" in text
+    assert "attempt 1, 2026-01-01 00:00 UTC, req-1" in text
+    assert "attempt 2, 2026-01-01 00:00 UTC, req-2" in text
     assert text.count("1 host passed every filter") == 2
 
 
