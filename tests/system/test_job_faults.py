@@ -5,7 +5,7 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.steps.observer import Moment
 from tests.system import recipes
-from tests.system.cloud import SEPARATE, Cloud, fleet, gpu, host
+from tests.system.cloud import SEPARATE, fleet, gpu, host, new_cloud
 from tests.system.conftest import on_every_database
 from tests.system.jobs import Jobs, print_result, runs
 from tests.system.moves import KINDS, Guest, every_kind, force_down, prepare
@@ -27,7 +27,7 @@ def hosts(*names, fail=None):
 @pytest.fixture
 def observed(tmp_path):
     """Return a function that starts a cloud, which calls ``react`` after each step or part of that name."""
-    cloud = Cloud(tmp_path)
+    cloud = new_cloud(tmp_path)
 
     def start(content, name, react):
         cloud.write_fleet(content)
