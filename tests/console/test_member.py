@@ -117,6 +117,8 @@ def test_the_defaults_give_a_key_a_password_and_the_driver_and_ask_for_its_licen
     assert shown_terms(page) == []
     page.get_by_text("First time on this computer?").click()
     check_layout(page, "member-ready")
+    cloud.client.put(f"/servers/{server}", json={"server": {"description": "A redraw keeps the steps open"}})
+    expect(page.get_by_text("A redraw keeps the steps open")).to_be_attached()
     with page.expect_download() as download:
         button(page, "Download the client").click()
     expect(commands(page).first).to_contain_text(f"python3 -I ~/Downloads/{download.value.suggested_filename}")
@@ -184,8 +186,8 @@ def test_of_several_servers_those_that_do_not_fit_wait(page, cloud):
     page.get_by_label("Number of servers").fill("2")
     accept_licence(page)
     button(page, "Join queue").click()
-    expect(page.locator("tbody")).to_contain_text("Number 1 in the queue")
-    expect(page.locator("tbody")).to_contain_text("1 × Tesla T4")
+    expect(page.locator("tbody", has=page.locator("td[data-label=Name]"))).to_contain_text("Number 1 in the queue")
+    expect(page.locator("tbody", has=page.locator("td[data-label=Name]"))).to_contain_text("1 × Tesla T4")
 
 
 def test_a_refused_create_is_replaced_and_leaves_one_server_of_its_name(page, cloud):
@@ -220,9 +222,11 @@ def test_a_stop_names_its_cause_and_the_page_follows_the_gpu(page, cloud):
     expect(server_row(page, "mine")).to_contain_text("because its time limit was reached")
     link(page, "mine").click()
     expect(page.locator(".notice strong")).to_contain_text("because its time limit was reached")
-    expect(page.locator(".heading .button:visible")).to_have_text(["Start", "More actions"])
+    expect(page.locator(".heading .button:visible")).to_have_text(["Start", "Run a job", "More actions"])
     boot_as(cloud, "outsider", "theirs", cloud.generated)
-    expect(page.locator(".heading .button:visible")).to_have_text(["Join queue", "Start without GPUs", "More actions"])
+    expect(page.locator(".heading .button:visible")).to_have_text(
+        ["Join queue", "Start without GPUs", "Run a job", "More actions"]
+    )
     expect(page.locator(".notice strong").last).to_contain_text("T4 is in use until about")
     assert shown_terms(page) == []
     button(page, "More actions").click()

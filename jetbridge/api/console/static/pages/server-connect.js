@@ -11,8 +11,20 @@ import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
 import { serversNamed } from "./servers.js";
 
+/**
+ * The latest disclosure of each summary. The card loads after each redraw of the page, too late for `fill` to keep it open.
+ * @type {Map<string, HTMLDetailsElement>}
+ */
+const disclosures = new Map();
+addEventListener("hashchange", () => disclosures.clear());
+
 /** @param {string} summary @param {Child[]} body */
-const folded = (summary, ...body) => h("details", "folded", h("summary", "", summary), h("div", "stack", body));
+function folded(summary, ...body) {
+  const element = h("details", "folded", h("summary", "", summary), h("div", "stack", body));
+  element.open = disclosures.get(summary)?.open ?? false;
+  disclosures.set(summary, element);
+  return element;
+}
 
 /** @param {Server} server */
 export const consoleButton = (server) =>
