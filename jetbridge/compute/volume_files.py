@@ -56,7 +56,9 @@ def path_of(host: AgentHost, volume_id: str) -> HostPath:
 def require_file(host: AgentHost, volume: LocalVolume) -> HostPath:
     require_folder(host)
     path = host.connection.volumes.path(volume.id)
-    if host.connection.volumes.size_gb(volume.id) is None and not activate(host, volume.id):
+    if host.connection.volumes.size_gb(volume.id) is not None or activate(host, volume.id):
+        return path
+    if host.connection.volumes.size_gb(volume.id) is None:  # the volume's move may have activated it meanwhile
         raise Conflict(f"{volume} has no file at {path}. An administrator can find the cause with `jetbridge audit`.")
     return path
 
