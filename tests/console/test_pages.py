@@ -34,7 +34,7 @@ def test_the_fleet_counts_devices_and_filters_hosts(page, demo):
 
 def test_the_demo_has_a_waiting_request_a_reservation_and_a_volume(page, demo):
     visit(page, demo, "queue")
-    expect(page.locator("tr", has_text="next-run")).to_contain_text("gpu.A100")
+    expect(page.locator("tr", has_text="next-run").first).to_contain_text("gpu.A100")
     expect(page.locator("main")).to_contain_text("workshop")
     visit(page, demo, "volumes")
     expect(page.locator("tr", has_text="results")).to_contain_text("training")
