@@ -32,7 +32,7 @@ class Surface:
 
     def explore(self, examples: int, start_seed: int, prefix: str = "/compute/") -> None:
         """Send each operation under ``prefix`` ``examples`` valid requests, and as many with an invalid body."""
-        schema = schemathesis.openapi.from_url(f"{self.cloud.url}/openapi.json")
+        schema = schemathesis.openapi.from_url(f"{self.cloud.url}/openapi.json", timeout=self.cloud.deadline)
         for number, operation in enumerate(_operations(schema, prefix)):
             self._explore(operation, GenerationMode.POSITIVE, examples, start_seed + number)
             if _has_typed_body(operation):  # any text is valid in a path or a query, so only a body can be invalid
