@@ -126,7 +126,7 @@ def make_config_drive(host: AgentHost, context: RequestContext, claim: Claim) ->
         return
     with host.database.read() as conn:
         key = servers.keypair(conn, server.uuid)
-    files = config_drive_contents(host, server, key, devices=described_devices(host, context, claim))
+    files = config_drive_contents(host, context, claim, key)
     if recipes.are_wanted(server):
         files[recipe_script.PATH] = recipes.script(host, context, claim, _admin_user(claim.spec.image_properties))
         # cloud-init keeps the boot hook of its first boot, so today's reporter must start before that one's.
@@ -138,13 +138,13 @@ def make_config_drive(host: AgentHost, context: RequestContext, claim: Claim) ->
 
 def config_drive_contents(
     host: AgentHost,
-    server: Server,
+    context: RequestContext,
+    claim: Claim,
     key: Mapping[str, str] | None,
-    properties: Mapping[str, str] | None = None,
-    *,
-    devices: Sequence[Mapping[str, object]],
+    rescue_properties: Mapping[str, str] | None = None,
 ) -> dict[str, bytes]:
-    """Return the drive's files without the recipes. ``properties`` are those of a rescue image."""
+    """Return the drive's files without the recipes. With a rescue image's properties, they are for the rescue system."""
+    server = claim.server
     with host.database.read() as conn:
         spec = request_specs.get(conn, server.uuid)
         share_names = requested_shares(spec.hints)
@@ -152,6 +152,8 @@ def config_drive_contents(
         # port binding may have changed the NICs
         server = replace(server, networks=interfaces.of_server(conn, server.uuid))
     networks = {nic.network_id: host.ports.network(nic.network_id) for nic in server.networks if host.neutron}
+    # In the rescue system, the devices have other addresses.
+    devices = _described_devices(host, context, claim, server, with_addresses=rescue_properties is None)
     files = config_drive_files(
         server,
         public_key=key["public_key"] if key else None,
@@ -165,43 +167,23 @@ def config_drive_contents(
             load_reporter.BOOT_PART if reports_load(server.flavor) else "",
         ],
     )
-    admin_user = _admin_user(spec.image_properties if properties is None else properties)
+    admin_user = _admin_user(spec.image_properties if rescue_properties is None else rescue_properties)
     scripts = {}
     if server.login_offer is not None:
         scripts[login_script.PATH] = login_script.login_script(server.login_offer, admin_user)
     return {**files, **scripts}
 
 
-def described_devices(
-    host: AgentHost, context: RequestContext, claim: Claim, *, with_addresses: bool = True
+def _described_devices(
+    host: AgentHost, context: RequestContext, claim: Claim, server: Server, *, with_addresses: bool
 ) -> Sequence[Mapping[str, object]]:
     """Return the device metadata for the config drive. The devices have addresses once the domain is defined."""
     if not has_device_metadata(claim.server):
         return ()
-    with host.database.read() as conn:  # port binding may have changed the NICs
-        server = replace(claim.server, networks=interfaces.of_server(conn, claim.server.uuid))
     drivers = [driver for driver in host.drivers_of(claim) if driver.kind == "port"]
     nics = [nic for driver in drivers for nic in driver.guest_devices(context, claim).nics]
     info = host.connection.domain_by_uuid(server.uuid) if with_addresses else None
     return device_metadata(server, nics, host.connection.domain_xml(info.name, defined=True) if info else None)
-
-
-def _deliver_device_metadata(host: AgentHost, context: RequestContext, claim: Claim) -> None:
-    """Write the config drive again, now that libvirt has given the devices their addresses.
-
-    A guest that has run before can start with its previous drive, as it must while Neutron is down.
-    """
-    server = claim.server
-    if host.connection.disks.paths(server.folder).config_drive is None:
-        return
-    try:
-        ownership.require_folder(host, server)
-        make_config_drive(host, context, claim)
-    except JetbridgeError as error:
-        if server.launched_at is None:
-            raise
-        fields = log_fields(context, server.uuid)
-        logger.warning("Could not renew the device metadata of server %s: %s", server.uuid, error, extra=fields)
 
 
 def _admin_user(image_properties: Mapping[str, str]) -> str:
@@ -221,25 +203,38 @@ def _renew_config_drive(
         define_domain(host, context, claim, drivers, previous=previous)
 
 
-def _deliver_recipes(host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> None:
-    """Give the guest its present recipes. It can start without, and then runs those of its previous start."""
+def _deliver_to_guest(host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> None:
+    """Before a start, put the devices' addresses, a pending login, the recipes and the job on the config drive.
+
+    If that fails, as it does while Neutron is down, a guest that has run before starts with its previous drive.
+    That does not hold for a job: with a stale drive, the guest would idle or run an old one.
+    """
+    server = claim.server
+    ran_before = server.launched_at is not None
+    has_addresses = has_device_metadata(server) and host.connection.disks.paths(server.folder).config_drive is not None
+    has_job = server.job is not None and server.job.may_be_on_drive
+    warnings = []
     try:
-        if claim.server.launched_at is not None:
+        if has_addresses or has_job or _has_pending_login(server) or (ran_before and recipes.concern(server)):
             _renew_config_drive(host, context, claim, drivers)
     except JetbridgeError as error:
-        uuid = claim.server.uuid
-        logger.warning("Could not renew the recipes of server %s: %s", uuid, error, extra=log_fields(context, uuid))
-    recipes.record_start(host, claim.server)
+        fields = log_fields(context, server.uuid)
+        logger.warning("Could not renew the config drive of server %s: %s", server.uuid, error, extra=fields)
+        if has_job and isinstance(error, HypervisorError):  # another card would not help
+            raise Conflict("The host could not update the job on the server's config drive") from error
+        if has_job or (has_addresses and not ran_before):
+            raise
+        text = f"The guest was started without its new login: {error.message.rstrip('.')}. Each start tries again."
+        warnings.append(GuestWarning("login-not-delivered", text))
+    if _has_pending_login(server):
+        guest_warnings.record(host, context, claim, "login", warnings)
+        logins.record_start(host, server, delivered=not warnings)
+    if recipes.concern(server):
+        recipes.record_start(host, server)
 
 
-def _deliver_job(host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> None:
-    """Put the job on the config drive, or take it off. With a stale drive, the guest would idle or run an old job."""
-    try:
-        _renew_config_drive(host, context, claim, drivers)
-    except HypervisorError as error:  # another card would not help
-        logger.warning("Could not write the config drive of server %s: %s", claim.server.uuid, error)
-        raise Conflict("The host could not update the job on the server's config drive") from error
-    recipes.record_start(host, claim.server)
+def _has_pending_login(server: Server) -> bool:
+    return server.login_offer is not None and server.login_offer.is_pending
 
 
 def remove_job(host: AgentHost, context: RequestContext, claim: Claim) -> None:
@@ -253,18 +248,6 @@ def remove_job(host: AgentHost, context: RequestContext, claim: Claim) -> None:
         logger.warning("The job stays on the config drive of server %s until its next start: %s", server.uuid, error)
     else:
         jobs.record_clean_drive(host, server)
-
-
-def _deliver_login(host: AgentHost, context: RequestContext, claim: Claim, drivers: Sequence[DeviceDriver]) -> bool:
-    """Put the server's pending offer on its config drive. The guest can start without."""
-    try:
-        _renew_config_drive(host, context, claim, drivers)
-    except JetbridgeError as error:
-        text = f"The guest was started without its new login: {error.message.rstrip('.')}. Each start tries again."
-        guest_warnings.record(host, context, claim, "login", [GuestWarning("login-not-delivered", text)])
-        return False
-    guest_warnings.record(host, context, claim, "login", [])
-    return True
 
 
 def guest_devices(
@@ -393,15 +376,10 @@ def start_domain(
         firmware.load_from_folder(host, claim)
         if root_disk.may_lag(host, claim):
             root_disk.grow_before_start(host, context, claim.server)
-    if instead is None and has_device_metadata(claim.server):
-        _deliver_device_metadata(host, context, claim)
-    if claim.server.login_offer is not None and claim.server.login_offer.is_pending:
-        delivered = instead is None and _deliver_login(host, context, claim, drivers)
-        logins.record_start(host, claim.server, delivered=delivered)
-    if instead is None and claim.server.job is not None and claim.server.job.may_be_on_drive:
-        _deliver_job(host, context, claim, drivers)
-    elif instead is None and recipes.concern(claim.server):
-        _deliver_recipes(host, context, claim, drivers)
+    if instead is None:
+        _deliver_to_guest(host, context, claim, drivers)
+    elif _has_pending_login(claim.server):
+        logins.record_start(host, claim.server, delivered=False)
     xml = instead() if instead else None
     volumes.require_exclusive(host, claim.server.uuid, claim.server.attached_volumes)
     # The parent of an mdev stays on its host driver.

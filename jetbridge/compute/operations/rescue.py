@@ -41,9 +41,8 @@ def prepare(host: AgentHost, job: Job) -> None:
     password_hash = hash_password(server.admin_password) if server.admin_password else None
     offer = next_offer(job.context.request_id, None, None, key=request.key, password_hash=password_hash)
     login = replace(server, user_data=None, key_name=request.key["name"] if request.key else None, login_offer=offer)
-    claim = store.current_claim(host, server.uuid)
-    devices = domain.described_devices(host, job.context, claim, with_addresses=False)  # the rescue system has others
-    drive = domain.config_drive_contents(host, login, request.key, request.properties, devices=devices)
+    claim = replace(store.current_claim(host, server.uuid), server=login)
+    drive = domain.config_drive_contents(host, job.context, claim, request.key, request.properties)
     with host.hypervisor_span(job.context, "create_rescue_disk", server.uuid, image=request.image_id):
         host.connection.rescues.create(
             server.folder, None if image.disk_format == "iso" else image, request.size_gb, drive
