@@ -118,4 +118,6 @@ def require(context: RequestContext, rule: str, project: str | None = None, user
         if allowed(replace(context, roles=context.roles | {role}), rule, project, user):
             error = Forbidden(f"Policy doesn't allow {rule} to be performed: it needs the role {role}.")
             raise error.with_sentence("refused.policy")
-    raise Forbidden(f"Policy doesn't allow {rule} to be performed.").with_sentence("refused.policy")
+    is_for_its_project = allowed(context, rule, context.project, user)
+    code = "refused.other_project" if is_for_its_project else "refused.policy"
+    raise Forbidden(f"Policy doesn't allow {rule} to be performed.").with_sentence(code)

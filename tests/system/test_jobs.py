@@ -146,6 +146,20 @@ def test_a_job_whose_wait_ends_is_not_run_by_a_later_start(site):
     assert (Guest(site.cloud, server).do("os-start"), site.run_count(server)) == ("ACTIVE", 0)
 
 
+def test_one_config_drive_delivers_a_job_and_a_new_password(site):
+    guest = Guest(site.cloud, site.stopped(site.flavor(GPU), config_drive=True))
+    guest.do("changePassword", {"adminPass": "secret"})
+    request_id = site.submit(guest.id, "sleep", "infinity").headers["x-openstack-request-id"]
+    site.active(guest.id)
+
+    def calls():
+        requests = site.ok("GET", f"/jetbridge/v1/servers/{guest.id}/journey")["requests"]
+        return [span["what"] for each in requests if each["request_id"] == request_id for span in each["spans"]]
+
+    site.cloud.until(lambda: "start_domain" in calls(), "the journey is stored", calls)
+    assert (calls().count("create_config_drive"), site.run_count(guest.id)) == (1, 1)
+
+
 def test_a_snapshot_leaves_the_job_running(site):
     server = site.sleeping(GPU)
     assert Guest(site.cloud, server).do("createImage", {"name": "copy"}) == "ACTIVE"
@@ -195,6 +209,7 @@ def test_the_command_and_the_log_stay_in_the_project_and_go_with_the_server(site
 
     assert site.job(server, "ali")["command"] == list(command)
     assert [site.send("GET", job_path(server), user=user).status_code for user in ("admin", "bo")] == [403, 404]
+    assert "only that project may do this" in site.send("GET", job_path(server), user="admin").text
     console = site.ok("POST", f"/servers/{server}/action", {"os-getConsoleOutput": {}})["output"]
     assert base64.b64encode(b"s3cret").decode() not in console
     assert "s3cret" not in repr(site.ok("GET", f"/jetbridge/v1/servers/{server}/journey")) + repr(site.view(server))

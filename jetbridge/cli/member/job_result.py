@@ -47,12 +47,7 @@ def check_command(command: Sequence[str]) -> None:
 
 
 def job_of(client: Client, uuid: str, key: str) -> JobDetail:
-    try:
-        job = client.jobs.show(uuid)
-    except CliError as error:
-        if error.sentence and error.sentence["code"] == "refused.policy":  # its advice is to ask an admin, who cannot
-            raise CliError(f"only the project of server {cell(key)} may read its job. Ask the server's owner") from None
-        raise
+    job = client.jobs.show(uuid)
     if job is None:
         raise CliError(f"server {cell(key)} has no job. `{command_for('run', key)} -- COMMAND` submits one", NOT_FOUND)
     return job
