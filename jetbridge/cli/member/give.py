@@ -8,7 +8,7 @@ import typer
 
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json
-from jetbridge.cli.shared.own_servers import Others, Server, Yes, command_for, find
+from jetbridge.cli.shared.own_servers import Others, Server, Yes, ask_to_continue, command_for, find, is_own
 from jetbridge.cli.shared.service import Service, with_service
 
 
@@ -33,7 +33,10 @@ def give(
       jetbridge give train amy
     """
     client = service.connect()
-    before = find(client, server, Others.CHANGE, yes=yes)
+    before = find(client, server, Others.CHANGE, yes=True)
+    if not yes and not is_own(client, before):
+        client.servers.possible_owners(before["id"])  # refuses a colleague before the question
+        ask_to_continue(f"{cell(before['user'])}'s server")
     owner = client.servers.give(before["id"], member)
     name, user = cell(before["name"]), cell(owner["name"])
     if as_json:

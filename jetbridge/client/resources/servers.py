@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from jetbridge.views.load import LoadHistory, ServerLoad
     from jetbridge.views.servers import (
         CdList,
+        OwnerList,
         OwnerResult,
         OwnerView,
         RootDiskGrowth,
@@ -128,6 +129,11 @@ class Servers(Resource):
         return result
 
     # Drives
+
+    def possible_owners(self, uuid: str) -> Sequence[OwnerView]:
+        """Return the users to whom the caller can give a server."""
+        result: OwnerList = self._session.get(f"{_path(uuid)}/possible-owners")
+        return result["users"]
 
     def give(self, uuid: str, user: str) -> OwnerView:
         """Give a server to a member of its project, by name or ID."""
