@@ -4,7 +4,7 @@ from typing import Literal
 
 from typing_extensions import TypedDict
 
-HolderState = Literal["held", "reserved", "waiting", "free"]
+HolderState = Literal["held", "reserved", "waiting", "free", "offline"]
 
 
 class HolderView(TypedDict):
@@ -13,7 +13,8 @@ class HolderView(TypedDict):
     model: str
     count: int
     state: HolderState
-    """``reserved`` GPUs are the unused ones of an active reservation. ``waiting`` ones are requested in the queue."""
+    """``reserved`` GPUs are the unused ones of an active reservation. ``waiting`` ones are requested in the queue.
+    ``offline`` ones are held on a host that is down, so no deadline frees them."""
     user: str | None
     project: str | None
     name: str | None

@@ -53,6 +53,16 @@ def test_colleagues_alternate_as_forecast(site):
         site.active(server)
 
 
+def test_no_end_of_a_turn_is_promised_on_a_host_that_is_down(site, capsys):
+    site.run(site.flavor(gpus(1) | limit("8h")), "ana")
+    site.set_service("h1", forced_down=True)
+    assert site.who("ali") == [("offline", 1, "ana")]
+    assert site.command_line("who", user="bo") == 0
+    assert "its host is back" in capsys.readouterr().out
+    site.set_service("h1", forced_down=False)
+    assert site.who("ali") == [("held", 1, "ana")]
+
+
 @pytest.mark.slow
 def test_the_owner_is_charged_and_ranked_whoever_asks(site):
     turn = site.flavor(gpus(1) | WAIT | RELEASE)

@@ -73,7 +73,7 @@ def index(call: ComputeCall, names: NamesOf) -> HolderList:
         gpus, models = Gpus(gpu_models(conn)), DeviceNames.read(conn)
         reserved = list(_reserved(conn, gpus, models, now))
         hosts = inventory.by_host(conn, now, call.services.settings.service_down_time)
-        rows = [*_held(conn, gpus, now), *reserved, *_free(hosts, gpus, reserved)]
+        rows = [*_held(conn, hosts, gpus, now), *reserved, *_free(hosts, gpus, reserved)]
         listed, shows_names = queue.listing(conn), choices.shows_names(conn)
     rows += _waiting(call, listed, gpus, models)
     shown, hidden = [], []
@@ -86,7 +86,8 @@ def index(call: ComputeCall, names: NamesOf) -> HolderList:
     return {"holders": [_view(call, names, row) for row in ordered], "hides_names": bool(hidden)}
 
 
-def _held(conn: Connection, gpus: Gpus, now: datetime) -> Iterator[_Row]:
+def _held(conn: Connection, hosts: Iterable[inventory.HostInventory], gpus: Gpus, now: datetime) -> Iterator[_Row]:
+    down = {host.id for host in hosts if host.state == inventory.DOWN}
     held = gpus.held(conn)
     existing = servers.get_many(conn, {uuid for uuid, _, _ in held})
     timers, reserved_until = queue_inputs.timers(conn), reservation_members.end_times(conn, now)
@@ -95,7 +96,10 @@ def _held(conn: Connection, gpus: Gpus, now: datetime) -> Iterator[_Row]:
             deadline = timers[uuid].deadline(server.flavor) if uuid in timers else None
             end = min(filter(None, (deadline, reserved_until.get(uuid))), default=None)
             party = _Party(server.project_id, server.user_id, server.display_name, uuid)
-            yield _Row(model, "held", count, party, max(end, now) if end else None)
+            if server.compute_node_id in down:
+                yield _Row(model, "offline", count, party)
+            else:
+                yield _Row(model, "held", count, party, max(end, now) if end else None)
 
 
 def _reserved(conn: Connection, gpus: Gpus, models: DeviceNames, now: datetime) -> Iterator[_Row]:

@@ -73,7 +73,7 @@ def list_servers(service: Service, as_json: Json = False) -> None:
 def state_of(server: ServerView) -> str:
     if is_waiting(server):
         return "waiting"
-    if _is_unreachable(server):
+    if own_servers.is_unreachable(server):
         return "host down"
     if task := server["task_state"]:
         return _TASKS.get(task, task.replace("_", " "))
@@ -90,12 +90,6 @@ def state_and_next_step(server: ServerView, key: str) -> str:
     if state == "stopped":
         return f"server {name} is stopped. `{own_servers.command_for('start', key)}` starts it"
     return f"server {name} is {state}. See `jetbridge list`"
-
-
-def _is_unreachable(server: ServerView) -> bool:
-    """Return whether the recorded state may be wrong. A server that was stopped stays so."""
-    code = server["sentence"]["code"] if server["sentence"] else None
-    return code == "unavailable.host_down" and server["vm_state"] not in ("stopped", "error")
 
 
 def _job_state(server: ServerView) -> str | None:

@@ -200,13 +200,19 @@ def listed(client: Client) -> list[ServerView]:
     return [each for each in visible if each["project_id"] == project]
 
 
+def is_unreachable(server: ServerView) -> bool:
+    """Return whether the recorded state may be wrong. A server that was stopped stays so."""
+    code = server["sentence"]["code"] if server["sentence"] else None
+    return code == "unavailable.host_down" and server["vm_state"] not in ("stopped", "error")
+
+
 def holders_advice(client: Client, sentence: SentenceView | None) -> str:
     """Name the project's running servers that have the busy GPU. Their owner might otherwise wait for them for ever."""
     from jetbridge.reasons import some
 
     gpu = sentence["fields"].get("gpu") if sentence and sentence["code"] == "busy.gpu" else None
     running = [each for each in listed(client) if each["vm_state"] == "active"] if gpu else []
-    holders = [each for each in running if gpu in _gpu_names(each)]
+    holders = [each for each in running if gpu in _gpu_names(each) and not is_unreachable(each)]
     if not holders:
         return ""
     own = [each["name"] for each in holders if is_own(client, each)]

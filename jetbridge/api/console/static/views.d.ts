@@ -830,7 +830,7 @@ type HolderList = {
 type HolderView = {
   model: string;
   count: number;
-  state: "held" | "reserved" | "waiting" | "free";
+  state: "held" | "reserved" | "waiting" | "free" | "offline";
   user: string | null;
   project: string | null;
   name: string | null;
