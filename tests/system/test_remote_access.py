@@ -22,6 +22,7 @@ from tests.system.clients import openstack_client
 from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.installation import ADDRESS, installed
 from tests.system.teams import with_users
+from tests.zones import on_terminal
 
 pytestmark = [pytest.mark.slow, pytest.mark.all_in_one]
 
@@ -93,6 +94,15 @@ def test_an_invited_member_works_with_both_clients_and_changes_the_password(mach
     assert list(cloud_entries(clouds)) == ["work", "jetbridge"]
     as_root("remove", "ann")
     assert "refused the credentials" in jetbridge("servers", code=1)
+
+
+def test_a_short_password_is_asked_for_again(clouds, as_root, monkeypatch):
+    invitation, typed = as_root("add", "dee", "--invite"), iter(["short", "short", "long enough", "long enough"])
+    monkeypatch.setattr("getpass.getpass", lambda _: next(typed))
+    with on_terminal() as screen:
+        assert run(["login", invitation]) == 0
+    assert "too short" in screen.getvalue()
+    assert cloud_entries(clouds)["jetbridge"]["auth"]["password"] == "long enough"
 
 
 def test_an_admin_manages_users_from_the_laptop(clouds, jetbridge, as_root):

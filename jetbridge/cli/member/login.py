@@ -27,6 +27,7 @@ from jetbridge.client.own_clouds import CREATED, ORIGIN, UPDATED, OwnClouds
 from jetbridge.client.proxies import is_local
 from jetbridge.formats.invitation import Invitation, fingerprint_of
 from jetbridge.model.cloud_entry import cloud_entry
+from jetbridge.model.user import MIN_PASSWORD_CHARACTERS
 
 _ADDRESS = re.compile(r"(https?://[^/\s]+)(/|/ui/?|/ui/#(?!/invitation)\S*)?")  # also a page of the web console
 
@@ -155,10 +156,18 @@ def _pinned_authority(base: str, fingerprint: str, clouds: OwnClouds) -> str:
     return str(clouds.pin(pem))
 
 
+def _choose_password() -> str:
+    while True:
+        password = read_password(f"Choose a password of at least {MIN_PASSWORD_CHARACTERS} characters", new=True)
+        if len(password) >= MIN_PASSWORD_CHARACTERS or not sys.stdin.isatty():
+            return password
+        note("that password is too short")
+
+
 def _redeem(client: Client, invitation: Invitation, from_stdin: bool) -> tuple[str, str, str]:
     """Return the user, the project and the new password."""
     user_chooses = from_stdin or sys.stdin.isatty()
-    password = read_password("Choose a password", new=True) if user_chooses else secrets.token_urlsafe(18)
+    password = _choose_password() if user_chooses else secrets.token_urlsafe(18)
     try:
         user = client.identity.redeem(invitation.secret, password)
     except CliError as error:
