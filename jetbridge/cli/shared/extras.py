@@ -17,7 +17,8 @@ def require_service(what: str) -> None:
     """Raise ``CliError`` if the service's libraries are not installed."""
     if not has_service():
         raise CliError(
-            f"{what} needs the whole of Jetbridge, and this is only its client. Run it on the service's machine, or"
-            " install Jetbridge on Linux: from its Debian package, or with `pip install .` in its source folder",
+            f"{what} needs the whole of Jetbridge, and this is only its client. An admin can run it on the service's"
+            " machine. To run it for this computer, install Jetbridge on Linux: from its Debian package, or with"
+            " `pip install .` in its source folder",
             USAGE,
         )
