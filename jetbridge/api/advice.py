@@ -31,7 +31,6 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.model.admission import SERVICE, is_offered
 from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import releases_on_stop
-from jetbridge.model.refusals import name_in_commands
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import may_use_reservation
 from jetbridge.model.server import Server, VmState
@@ -62,7 +61,7 @@ UserName = Callable[[str], str | None]
 class Advice(NamedTuple):
     """``max_wait_seconds`` is the wait for which the refused request can ask, or 0 if the queue would not take it.
 
-    ``holder`` is a stopped server of the request's project that the caller can release, so that the request starts.
+    ``holder`` is a stopped server of the caller's project that the caller can release, so that the request starts.
     ``owner`` names its owner, if that is someone else.
     """
 
@@ -111,10 +110,10 @@ def advice(
     proven, can_wait = _tried(services, context, spec, excluded, holders, shared)
     sentences += _sentences(context, proven, user_name)
     own = (each.server for each in proven if each.release and each.server.project_id == spec.project_id)
-    stopped = [each for each in own if _is_stopped(each) and context.sees(each.project_id)]
+    stopped = [each for each in own if _is_stopped(each) and each.project_id == context.project]
     stopped.sort(key=lambda each: each.user_id != context.user)
     owner = _other_owner(context, stopped[0], user_name) if stopped else None
-    holder = name_in_commands(stopped[0], context.project) if stopped else None
+    holder = stopped[0].display_name if stopped else None
     if how_to_wait and can_wait and longest:
         sentences.append(f"To wait in the queue, {how_to_wait.format(duration=format_duration(longest))}.")
         return Advice(" ".join(filter(None, sentences)), longest, holder, owner)
