@@ -118,8 +118,7 @@ def _of_service(server: Server, details: Details) -> News | None:
 def _of_person(server: Server, details: Details) -> News | None:
     action, is_drain = details.action, details.parent is not None and details.action == states.MIGRATE.name
     if details.error is not None:
-        is_lost = details.was_on and (not is_on(server) or server.vm_state is VmState.ERROR)
-        return News(Kind.STOPPED, Sentence.of("stopped.by_failure", action=action)) if is_lost else None
+        return _of_failure(server, details) if details.was_on else None
     if action in _HARMLESS or (is_drain and not details.was_on):
         return None
     if action == states.GIVE.name:
@@ -133,6 +132,14 @@ def _of_person(server: Server, details: Details) -> News | None:
     if action in _RESTARTS and details.was_on and is_on(server):
         return News(Kind.RESTARTED, sentence.with_fields(restarted=action != states.HARD_REBOOT.name))
     return News(Kind.CHANGED, sentence)
+
+
+def _of_failure(server: Server, details: Details) -> News | None:
+    if not is_on(server) or server.vm_state is VmState.ERROR:
+        return News(Kind.STOPPED, Sentence.of("stopped.by_failure", action=details.action))
+    if details.was_shut_down:
+        return News(Kind.RESTARTED, Sentence.of("started.after_failure", action=details.action))
+    return None
 
 
 def _stop(server: Server, details: Details) -> Sentence:

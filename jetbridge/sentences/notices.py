@@ -69,6 +69,9 @@ _FOR_OWNERS = {
         _WHO + " asked for the server to be [{action:done}|changed]. That failed[ at {at:time}], and it no longer runs",
         "ask_admin",
     ),
+    "started.after_failure": Words(
+        _WHO + " asked for the server to be [{action:done}|changed]. That failed[ at {at:time}], and restarted it"
+    ),
     "reservation.made": Words(_WHO + " reserved the time from {at:time} until {until:time} for the server {server}"),
     "reservation.changed": Words(
         _WHO + " [extended{longer:if}|shortened] the reservation {reservation}. It now lasts until {until:time}"

@@ -235,6 +235,22 @@ def test_a_failed_request_is_news_if_it_leaves_the_server_off(launch, tmp_path):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("call", ["fetch_disk", "start_domain"])
+def test_a_failed_move_is_news_only_if_it_has_restarted_the_guest(launch, tmp_path, call):
+    broken = host("h2", [gpu(1)], simulate={"fail": {call: {"error": "no luck"}}})
+    site = Team(launch(fleet(host("h1", [gpu(1)]), broken), reservation_settings(tmp_path)))
+    site.set_service("h2", status="disabled")
+    server = site.run(site.flavor(gpus(1)))
+    site.send("POST", f"/servers/{server}/action", {"migrate": None})
+    site.rest()
+    assert site.codes() == []
+    site.set_service("h2", status="enabled")
+    site.do("admin", server, "migrate")
+    assert site.cloud.show(server)["status"] == "ACTIVE"
+    assert site.codes() == ["started.after_failure"]
+
+
+@pytest.mark.slow
 def test_a_guest_that_its_host_resumes_was_restarted_by_no_person(launch, tmp_path):
     site = Team(launch(ONE_GPU, replace(reservation_settings(tmp_path), resume_guests_state_on_host_boot=True)))
     domain, hypervisor = site.domain(site.run(site.flavor(gpus(1)))), site.cloud.hypervisor("h1")

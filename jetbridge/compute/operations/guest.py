@@ -85,7 +85,7 @@ def power_off(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     """Shut the guest down cleanly, so that its disk is consistent and its folder holds its firmware state."""
     power.shut_down(host, job.context, job.server, waits)
     record_power_state(host, job)
-    job.commit(lambda conn: servers.update(conn, job.server.uuid, stale_definition=True))
+    job.commit(lambda conn: servers.update(conn, job.server.uuid, stale_definition=True), was_shut_down=True)
     firmware.save_to_folder(host, job.server.uuid)
 
 

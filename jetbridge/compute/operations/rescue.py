@@ -62,6 +62,7 @@ def start(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
     if rescues.running_image(host, server) is None:
         manual_edits.report_losses(host, context, store.current_claim(host, server.uuid), manual_edits.Scope.RUN)
         power.shut_down(host, context, server, waits)
+        job.commit(was_shut_down=True)
         guest.record_power_state(host, job)
         power.check_definition(host, context, store.current_claim(host, server.uuid))
         claim = store.current_claim(host, server.uuid)  # redefining the domain may have renamed it

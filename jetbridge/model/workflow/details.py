@@ -123,6 +123,7 @@ class Details:
     error_host: str | None = None  # the host whose step raised the first error
     search: dict[str, Any] | None = None  # a ``HostSearch``
     was_on: bool = False  # the guest ran, or was paused, when the action began
+    was_shut_down: bool = False  # by a step of this action, so a rollback restarts the guest
     resumed: bool = False  # the host starts the guest after its own boot
 
     @classmethod
