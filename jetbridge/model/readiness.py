@@ -34,7 +34,7 @@ _REPOSITORY_FAULTS = {
 _RESULTS = {
     "next-start": ("pending", "The {title} recipe runs at the server's next start."),
     "waiting": ("pending", "The {title} recipe runs when the guest has booted and its user data has run."),
-    "running": ("running", "The {title} recipe is running. At the first boot, that takes some minutes."),
+    "running": ("running", "The {title} recipe is running. If it must install packages, that takes some minutes."),
     "rebooting": ("running", "The guest reboots once to load its GPU driver."),
     "done": ("done", "The {title} recipe is done."),
     "no-gpu": ("skipped", "The guest has no NVIDIA, AMD or Intel GPU. The recipe runs again at each start."),

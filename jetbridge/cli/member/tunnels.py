@@ -67,11 +67,16 @@ def ssh(
     in. It finds the login name and your key by itself, and waits for a server
     that is still booting. The exit code is that of ssh.
 
+    As with ssh, the server's shell splits a command again, so quote it as a
+    whole. A colleague's server needs your key first: see `jetbridge rekey`.
+
     [bold]Examples[/bold]
 
       jetbridge ssh train
 
       jetbridge ssh train -- nvidia-smi
+
+      jetbridge ssh train -- "python -c 'import torch'"
 
       jetbridge ssh --setup   # once, for scp, rsync and editors
     """

@@ -156,5 +156,7 @@ def _summarise_data(site: Site, outcome: Outcome) -> None:
     if servers := sum(each["kind"] == "server" for each in outcome.restored):
         stuck = f"{len(outcome.cannot_start)} of {servers} cannot start now: see the warnings."
         typer.echo(f"The servers are stopped. {stuck if outcome.cannot_start else 'Their owners can start them.'}")
+    if not (outcome.restored or outcome.failed):
+        typer.echo("A deleted server or volume is restored only by name: `jetbridge backups restore NAME`.")
     if not site.timer.units():
         typer.echo("To resume the nightly backup, run `jetbridge backups setup`.")

@@ -154,7 +154,7 @@ def _named(subjects: Sequence[BackupView], key: str) -> str:
     if not matches:
         raise CliError(
             f"no server or detached volume with local data is named {key!r}. See `jetbridge servers`. An attached"
-            " volume is saved with its server",
+            " volume is saved with its server, and a server that waits for its first turn has no data yet",
             NOT_FOUND,
         )
     return matches[0]["id"]
