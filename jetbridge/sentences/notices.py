@@ -49,6 +49,9 @@ _FOR_OWNERS = {
         "[ at {at:time}][, which restarted it{restarted:if}][. It may run until {until:time}]"
         "[. Its disk could not follow, so it has a new one from its image{lost_disk:if}]"
     ),
+    "changed.imported": Words(
+        _WHO + " created the server from a saved copy[ at {at:time}][. It has the data of {saved:time}]"
+    ),
     "changed.owner": Words(
         _WHO + " gave the server to {owner}[ at {at:time}]. It keeps its SSH keys, and `jetbridge rekey` adds a new one"
     ),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -62,6 +63,16 @@ def server_changed(conn: Connection, caller: RequestContext, server: Server, act
     until = stop_warnings.end_of_turn(conn, server, now) if action in _CHANGE_THE_DEADLINE else None
     sentence = causes.caused_by(caller, Sentence.of("changed.server", action=action, at=now, until=until, **fields))
     notices.add(conn, for_owner(server, Kind.CHANGED, sentence, now, caller.request_id))
+
+
+def server_imported(conn: Connection, caller: RequestContext, uuid: str, saved_at: str) -> None:
+    """Report a server that was made for its owner from a backup or an export. ``saved_at`` is that file's own text."""
+    server, now = servers.get(conn, uuid, deleted_too=True), utcnow()
+    sentence = causes.caused_by(caller, Sentence.of("changed.imported", at=now))
+    with suppress(ValueError):
+        if datetime(1970, 1, 1) < (saved := datetime.strptime(saved_at, "%Y-%m-%dT%H:%M:%SZ")) <= now:
+            sentence = sentence.with_fields(saved=saved)
+    notices.add(conn, for_owner(server, Kind.CHANGED, sentence, now, caller.request_id, sentence.code))
 
 
 def server_deleted(conn: Connection, server: Server, caller: RequestContext) -> None:

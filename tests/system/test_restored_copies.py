@@ -40,6 +40,9 @@ def test_while_all_gpus_are_busy_the_command_restores_the_data_and_says_how_to_r
     assert "is SHUTOFF" in output
     assert "It has its data, but cannot start now" in output
     assert f"jetbridge start --without-gpus {uuid}" in output
+    told = " ".join(nightly.client("notices", user="ana").split())
+    assert "An administrator created the server from a saved copy" in told
+    assert "It has the data of 20" in told
 
     copy = Guest(cloud, uuid)
     nightly.client("start", "--without-gpus", uuid, user="ana")

@@ -33,10 +33,11 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.findings import ERROR
 from jetbridge.formats import archive
+from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.model.waiting import wait_seconds
 from jetbridge.quota import volumes as volume_quotas
-from jetbridge.steps import gate
+from jetbridge.steps import gate, notice_events
 from jetbridge.views.archives import ImportedServer, ImportedVolume, ImportResult
 from jetbridge.volume import hosts as volume_hosts
 
@@ -79,8 +80,8 @@ async def create(
     if restore:
         call.require("jetbridge:backups:restore")
     options = ImportOptions(name, flavor, network, key_name, share, security_group, to_host=restore, origin=origin)
-    call = replace(_for_project(call, names, project, user), version=MAXIMUM)
-    return {"import": await in_thread(call, request, partial(_import, call, options, check))}
+    caller, call = call.context, replace(_for_project(call, names, project, user), version=MAXIMUM)
+    return {"import": await in_thread(call, request, partial(_import, call, caller, options, check))}
 
 
 def _for_project(call: Call, names: Names, project: str | None, user: str | None) -> Call:
@@ -105,7 +106,7 @@ def _for_project(call: Call, names: Names, project: str | None, user: str | None
 
 
 def _import(
-    call: Call, options: ImportOptions, only_check: bool, body: Iterable[bytes]
+    call: Call, caller: RequestContext, options: ImportOptions, only_check: bool, body: Iterable[bytes]
 ) -> ImportedServer | ImportedVolume:
     call.require("os_compute_api:servers:create")
     if call.services.glance is None:
@@ -141,9 +142,14 @@ def _import(
     if only_check:
         return result
     if copy is None:
-        return {**result, "id": _receive(call, plan, reader).uuid}
-    uuid = copy.receive(reader)
-    return {**result, "id": uuid, "cannot_start": copy.start(uuid)}
+        uuid = _receive(call, plan, reader).uuid
+    else:
+        uuid = copy.receive(reader)
+        result["cannot_start"] = copy.start(uuid)
+    if caller.user != call.context.user:
+        saved_at = plan.manifest.created_at
+        call.services.database.write(lambda conn: notice_events.server_imported(conn, caller, uuid, saved_at))
+    return {**result, "id": uuid}
 
 
 def _require_room_for_volumes(call: Call, plan: ImportPlan) -> None:
