@@ -11,12 +11,17 @@ from jetbridge.cli.shared.times import local_time
 from jetbridge.model.backup import Kind
 
 
-def subject_named(snapshots: Sequence[Snapshot], key: str) -> str:
-    """Return the ID of the server or volume that has this ID, or once had this name."""
+def subject_named(snapshots: Sequence[Snapshot], key: str, prefix: str | None = None) -> str:
+    """Return the ID of the server or volume that has this ID, or once had this name.
+
+    The ``prefix`` of a snapshot's ID decides between namesakes.
+    """
     if any(key in (each.subject, *each.volumes) for each in snapshots):
         return key
     newest = {each.subject: each for each in snapshots}
     subjects = {each.subject for each in snapshots if key == (each.tags.get("name") or each.tags["kind"])}
+    if prefix and (chosen := subjects & {each.subject for each in snapshots if each.id.startswith(prefix)}):
+        subjects = chosen
     if len(subjects) > 1:
         choices = sorted((newest[each] for each in subjects), key=lambda each: each.time, reverse=True)
         raise CliError(

@@ -111,7 +111,7 @@ def _restore_one(
     from jetbridge.model.backup import Kind
 
     readable = worth_reading(source.snapshots(), prefix)
-    subject = choice.subject_named(readable, key)
+    subject = choice.subject_named(readable, key, prefix)
     saved = clock.settle(choice.named(readable, subject), prefix, yes=False).snapshots
     chosen = choice.with_id(saved, prefix, f"jetbridge backups list {subject}") if prefix else saved[-1]
     if chosen.tags["kind"] == Kind.CONTROL_PLANE:
