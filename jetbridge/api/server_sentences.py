@@ -199,7 +199,7 @@ def _with_advice(cause: Sentence, context: RequestContext, facts: Facts) -> Sent
         cause = cause.with_fields(remedy="recreate")
     elif cause.fields.get("action") == states.DELETE.name:
         cause = cause.with_fields(remedy="delete")
-    elif cause.remedy != "ask_admin" or cause.family == "failed":
+    elif cause.remedy != "ask_admin" or (cause.family == "failed" and cause.code != "failed.disks"):
         cause = cause.with_fields(remedy=_WAY_BACK[server.vm_state])
     return followable(cause, facts, admission.caller_of(context, server))
 

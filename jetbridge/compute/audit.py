@@ -70,6 +70,7 @@ def _findings(host: AgentHost) -> list[AuditFinding]:
     findings += [_lost_disk_finding(host, disk, view) for disk in lost_disks.find(host)]
     findings += volume_records.findings(host)
     findings += _reverted_resizes(host, view)
+    findings += _guests_without_disks(host, view)
     findings += [_retained_disk_finding(host, claim) for claim in view.claims if claim.role is Role.RETAINED]
     if host.placement is not None:
         findings += _allocation_findings(host, host.placement.by(host.source), view)
@@ -112,6 +113,18 @@ def _reverted_resizes(host: AgentHost, view: HostView) -> list[AuditFinding]:
         AuditFinding("domains", server.folder, f"of server {server.uuid} is missing. {revert_advice(server.uuid)}")
         for server in view.servers.values()
         if server.vm_state is VmState.RESIZED and not server.task_state and not ownership.owns_folder(host, server)
+    ]
+
+
+def _guests_without_disks(host: AgentHost, view: HostView) -> list[AuditFinding]:
+    """Other findings cover a server without a domain, and one whose disks are in another folder."""
+    owners = host.connection.folders.owners()
+    unaccounted = view.domains.keys() - view.busy - set(owners.values())
+    advice = "Check that the host's disk is mounted. If the data is lost, run `jetbridge backups restore --all`"
+    return [
+        AuditFinding("domains", server.folder, f"of server {uuid} has no disks on this host. {advice}")
+        for uuid, server in view.servers.items()
+        if uuid in unaccounted and server.launched_at is not None and server.folder not in owners
     ]
 
 

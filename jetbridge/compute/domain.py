@@ -438,7 +438,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int, x
     Raises ``HypervisorError`` with the drivers' explanations.
     """
     server = claim.server
-    if ownership.owns_folder(host, server):
+    if has_folder := ownership.owns_folder(host, server):
         host.connection.folders.reset_console_log(server.folder)
         load.before_start(host, server)
     near = node_preference.of_claim(host, claim)
@@ -447,6 +447,8 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int, x
             with host.hypervisor_span(context, "start_domain", server.uuid, domain=server.domain_name):
                 _start_near(host, ownership.own_domain(host, server), xml, near)
         except HypervisorError as error:
+            if not has_folder:  # the hypervisor's error would only name a file
+                ownership.require_folder(host, server)
             drivers = drivers_with(HasPowerHooks, host.drivers_of(claim))
             explanations = [text for driver in drivers for text in driver.explain(context, claim, error.message)]
             if explanations := rom_files.explain(error.message) or explanations:

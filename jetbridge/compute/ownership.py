@@ -109,7 +109,7 @@ def require_folder(host: AgentHost, server: Server) -> None:
             operation=f"opening the files of server {server.uuid}",
             host=host.name,
             reason=f"{host.connection.folders.path(server.folder)} is missing or belongs to another guest."
-            " If the database was restored, an administrator can find the disk with `jetbridge disks` and recover it",
+            " An administrator can look for the disk with `jetbridge disks`, or restore it from a backup",
         )
 
 

@@ -1,6 +1,7 @@
 """``backups restore SERVER`` needs only disk space. The new server then starts, waits or stays stopped, as any would."""
 
 import os
+import shutil
 
 import pytest
 
@@ -8,7 +9,7 @@ from tests.system.backups import nightly as nightly
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.firmware import add_image, boot, firmware
 from tests.system.moves import KINDS, Guest, check_audit, every_kind, prepare
-from tests.system.queues import limit
+from tests.system.queues import RELEASE, limit
 from tests.system.reservations import ReservationClient, reservation_settings
 from tests.system.transfers import J, archive_of, leftovers, restore_as_new
 from tests.system.volumes import GPU, Volume
@@ -49,6 +50,33 @@ def test_while_all_gpus_are_busy_the_command_restores_the_data_and_says_how_to_r
     assert (copy.wait_stable(), copy.read(), Volume.of(copy)[0].read_in(copy)) == ("ACTIVE", "vm", "weights")
     assert [len(each.devices) for each in (guest, other, copy)] == [1, 1, 0]
     check_audit(cloud)
+
+
+@pytest.mark.slow
+def test_a_snapshot_decides_between_servers_of_one_name(nightly):
+    first, _ = nightly.boot("vm"), nightly.boot("vm", "bo")
+    nightly.set_up()
+    nightly.night()
+    [saved] = [each for each in nightly.repository.snapshots() if each.subject == first.id]
+    assert "several have the name" in nightly("restore", "vm", code=2)
+    assert f"which holds {first.id}" in nightly("restore", "vm", "--snapshot", saved.id[:8])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("specs", [{}, RELEASE])
+def test_lost_disks_lead_the_owner_to_an_admin_and_the_admin_to_the_backup(nightly, specs):
+    guest = nightly.boot("vm", specs=specs)
+    guest.do("os-stop")
+    nightly.set_up()
+    nightly.night()
+    shutil.rmtree(guest.disk.parent)
+    nightly.client("start", "vm", user="ana", code=1)
+    assert "missing on its host. Ask an administrator" in " ".join(nightly.client("list", user="ana").split())
+    assert "jetbridge backups restore --all" in nightly.client("audit", code=1)
+    nightly("restore", "--all", "--yes")
+    assert "missing" not in nightly.client("list", user="ana")
+    assert (guest.do("os-start"), guest.read()) == ("ACTIVE", "vm")
+    check_audit(nightly.cloud)
 
 
 @pytest.mark.slow
