@@ -68,7 +68,7 @@ _OPTIONS = {
     "a guest's TPM is not encrypted with a key from Barbican": {"libvirt": "swtpm_enabled=false"},
     "guests can get other metadata, keys or passwords": {
         "DEFAULT": """force_config_drive=false config_drive_format=iso9660 flat_injected=false password_length=12
-            dhcp_domain=novalocal injected_network_template""",
+            dhcp_domain=novalocal injected_network_template=$pybasedir/nova/virt/interfaces.template""",
         "api": """vendordata_providers=StaticJSON vendordata_dynamic_targets vendordata_jsonfile_path
             dhcp_domain=novalocal enable_instance_password=true""",
         "libvirt": "inject_password=false inject_key=false inject_partition=-2",
