@@ -219,6 +219,7 @@ class Driver:
         self._repair(list(HOSTS))
         self._eventually(self._check_at_rest)
         self._recover_disks()
+        self._start_after_failed_rollbacks()
         self._eventually(self._check_at_rest)
         self._eventually(lambda: check_audit(self.cloud))
         if not (self.counts["restored"] or self.cloud.sql("SELECT 1 FROM claims WHERE role = 'outgoing'")):
@@ -227,6 +228,16 @@ class Driver:
         self.volumes.renew_markers()
         self.counts.update(each.vm_state for each in Facts(self.cloud).servers.values())
         self._check_log()
+
+    def _start_after_failed_rollbacks(self) -> None:
+        """Follow the audit's advice. A rollback cannot define a guest whose card was missing at the time."""
+        defined = {each["uuid"] for host in HOSTS for each in self.cloud.domains(host).values()}
+        for (uuid,) in self.cloud.sql(
+            "SELECT DISTINCT i.uuid FROM instances i JOIN builds b ON b.instance_uuid = i.uuid"
+            " WHERE i.deleted = 0 AND i.vm_state = 'stopped' AND b.reason LIKE '%is not started (step restore)'"
+        ):
+            if uuid not in defined:
+                self.cloud.send(ADMIN, "POST", f"/servers/{uuid}/action", {"os-start": None}).raise_for_status()
 
     def _check_at_rest(self) -> None:
         self.cloud.wait_quiet()

@@ -35,7 +35,12 @@ SELECT a.instance_uuid, a.action, a.user_id, a.finish_time, a.failure, EXISTS (
 """
 _RECORDED_AT = """
 SELECT id FROM notices WHERE subject = :uuid AND created_at >= :at AND (julianday(created_at) - julianday(:at)) * 86400 < 0.01
+AND NOT EXISTS (
+    SELECT 1 FROM instance_actions a
+    WHERE a.instance_uuid = :uuid AND a.action = :name AND a.id > :id AND a.finish_time <= notices.created_at
+)
 """
+"""The notices of an action's end. The same action can be repeated within milliseconds."""
 
 
 class Server(NamedTuple):
@@ -140,7 +145,8 @@ class Notices:
             return
         completes_stop = action.name == "release" and (action.server, action.user_id) in self._stops
         may_be_silent = completes_stop or action.name == "migrate"  # the check of guests sees if that restarts one
-        ids = {each for (each,) in self._cloud.sql(_RECORDED_AT, uuid=action.server, at=action.ended)}
+        recorded = self._cloud.sql(_RECORDED_AT, uuid=action.server, at=action.ended, name=action.name, id=action.id)
+        ids = {each for (each,) in recorded}
         for user in people:
             told = [each for each in self._about(user, action.server) if each["id"] in ids and each["kind"] in OUTCOMES]
             texts = [each["sentence"]["text"] for each in told]
