@@ -120,6 +120,11 @@ def lock(conn: Connection, compute_node_id: int) -> None:
         raise HostNotFound(host=_name(conn, compute_node_id))
 
 
+def mark_changed(conn: Connection, compute_node_id: int) -> None:
+    """Make the schedulers read the host again, if it still exists."""
+    conn.execute(_NEXT_GENERATION, {"node": compute_node_id})
+
+
 def next_generation(conn: Connection, compute_node_id: int) -> int:
     """Lock the host like ``lock``, and return its new generation."""
     lock(conn, compute_node_id)

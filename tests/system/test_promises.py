@@ -210,3 +210,15 @@ def test_a_port_does_not_take_a_reserved_function(tmp_path):
         assert "promised to a reservation" in refused.text
         team.cancel(reservation)
         team.ok("POST", path, second)
+
+
+def test_a_reservation_does_not_count_on_the_old_disk_of_an_unconfirmed_resize(pair):
+    flavor = pair.flavor(gpus(1) | RELEASE, disk=600)
+    reservation = pair.reserve(flavor)
+    server = release(pair, pair.run(flavor))
+    pair.act(server, "resize", {"flavorRef": pair.flavor(gpus(1) | RELEASE, disk=600)})
+    pair.cloud.wait(server, "VERIFY_RESIZE")
+    assert "600 GiB of disk wanted" in pair.shown(reservation, "admin")["risk"]
+    pair.act(server, "confirmResize")
+    pair.wait_released(server)
+    pair.run(flavor)

@@ -160,6 +160,9 @@ def switch(host: AgentHost, job: Job) -> None:
     """Make the target claim the server's current one, and this host's copies of its volumes the valid ones."""
     with volume_moves.switching(host, job) as switch_volumes:
         _make_current(host, job, job.target, switch_volumes)
+    # The source's claim has a new role too. One transaction for both hosts could deadlock with an opposite move.
+    if (source := job.claims.get(job.details.source)) is not None and source.host != host.name:
+        host.database.write(lambda conn: compute_nodes.mark_changed(conn, source.compute_node_id))
 
 
 def switch_back(host: AgentHost, job: Job) -> None:

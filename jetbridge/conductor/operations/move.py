@@ -125,8 +125,11 @@ class MoveSteps:
         job.commit(lambda conn: claims.switch(conn, job.current, None))
 
     def switch_back(self, job: Job) -> None:
+        source = job.claims.get(job.details.source)
         if job.current is job.target:
-            job.commit(lambda conn: claims.switch(conn, job.target, job.claims.get(job.details.source)))
+            job.commit(lambda conn: claims.switch(conn, job.target, source))
+        if source is not None:
+            job.database.write(lambda conn: compute_nodes.mark_changed(conn, source.compute_node_id))
 
     def release(self, job: Job) -> None:
         """Mark the workflow's spare claim, the one that the server does not run on, as released."""
