@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections import Counter
 from pathlib import Path
 
@@ -161,11 +162,19 @@ def check_attachments(cloud, tolerated=()):
     domains = {(name, domain["uuid"]): domain for name, domain in _domains(cloud)}
     left = cloud.sql("SELECT instance_uuid, host FROM claims WHERE role = 'outgoing'")  # a revert needs that attachment
     left = set(left) - {(row[0], row[5]) for row in rows}
-    for server, volume, _, _, _, name, stale in rows:
+    for server, volume, _, _, vm_state, name, stale in rows:
         [(status, connected)] = (
             each[2:] for each in attachments if each[1] == volume and (server, each[3]) not in left
         )
-        assert connected == name
+        if vm_state == "building" and connected is not None:
+            # It waits again after a failed attempt. That attachment keeps its volume until the next host has one.
+            [(details,)] = cloud.sql(
+                "SELECT details FROM builds WHERE instance_uuid = :id AND step = 'wait'", id=server
+            )
+            assert connected in json.loads(details)["failed_hosts"]
+            assert (connected, server) not in domains
+        else:
+            assert connected == name
         assert status == "attached" or (status, name) == ("reserved", None)
         if (domain := domains.get((name, server))) and not stale:
             assert all(volume in volumes_of(xml) for xml in filter(None, (domain["xml"], domain["live_xml"])))
