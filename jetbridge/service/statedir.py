@@ -174,7 +174,7 @@ def make_state_dir(path: Path) -> None:
     """
     if not path.is_dir():
         for folder in (path, path / "images", path / "instances"):
-            folder.mkdir(parents=True)
+            folder.mkdir(parents=True, exist_ok=True)  # another service may be starting too
             folder.chmod(0o711)
     for name in ("jetbridge.sqlite3", "jetbridge.log"):
         # Create these before their writers do so with the umask. SQLite gives its other files the database's mode.

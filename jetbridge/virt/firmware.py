@@ -73,7 +73,7 @@ class LibvirtFirmware:
         for name, content in contents.items():
             for parent, mode in ((self.swtpm, 0o711), (staging, 0o711), ((staging / name).parent, 0o700)):
                 if not parent.exists():
-                    parent.mkdir(parents=True)
+                    parent.mkdir(parents=True, exist_ok=True)
                     parent.chmod(mode)
             _write(staging / name, content)
         with suppress(FileNotFoundError):
