@@ -162,7 +162,7 @@ def test_the_admins_notice_follows_the_servers_that_are_in_the_way(launch, tmp_p
 def test_a_request_that_lacks_memory_is_not_passed_by_servers_without_gpus(site):
     half = site.flavor({}, ram=100 * 1024)
     holder = site.run(half, "bo")
-    large = site.join(site.flavor(gpus(1) | WAIT, ram=200 * 1024), "ali")
+    large = site.join(site.flavor(gpus(1) | WAIT, ram=200 * 1024))  # a colleague with less use could go first
     assert site.refused(half)["code"] == "busy.kept"
     site.remove(holder)
     site.active(large)
