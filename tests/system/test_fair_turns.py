@@ -169,7 +169,7 @@ def test_a_move_is_no_new_turn(launch, tmp_path):
         return host_of(site.active(holder))
 
     before = told_on()
-    site.act(holder, "migrate")
+    site.ok("POST", f"/servers/{holder}/action", {"migrate": None})
     site.cloud.wait(holder, "VERIFY_RESIZE")
     site.act(holder, "confirmResize")
     site.audit()
