@@ -132,7 +132,7 @@ _WAITS = {
 
 _REFUSALS = {
     "refused.policy": Words("Your role does not allow this", "ask_admin"),
-    "refused.other_project": Words("It belongs to another project, and only that project may do this"),
+    "refused.other_project": Words("It belongs to another project, and only that project may do this. Ask its owner"),
     "refused.locked": Words("[An administrator has locked the server{by_admin:if}|The server is locked]"),
     "refused.state": Words(
         "[The server cannot be {action:done} while it|This cannot be done while the server] is {state}"

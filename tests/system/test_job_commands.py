@@ -43,7 +43,7 @@ def test_a_script_runs_jobs_in_a_row_and_gets_their_codes(site):
     assert "is simulated" in site.type("logs", "train", user="ali").out
     site.type("run", "train", "--", "true", user="ali", code=1)
     site.type("logs", "train", user="bo", code=3)
-    assert "Ask the server's owner" in site.type("logs", site.view("train")["id"], user="admin", code=1).err
+    assert "Ask its owner" in site.type("logs", site.view("train")["id"], user="admin", code=1).err
 
 
 def test_stop_cancels_a_queued_job_and_a_running_one(site):

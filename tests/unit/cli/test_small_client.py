@@ -63,7 +63,7 @@ def test_help_works_and_commands_name_what_they_lack(tmp_path):
     assert codes == {"help": 0} | dict.fromkeys(local + extra, 2) | dict.fromkeys(remote, 4), results
     assert "This is only the client" in results["help"][1]
     for line in local:
-        assert "Run it on the service's machine" in results[line][1]
+        assert "run it on the service's machine" in results[line][1]
     for line in extra:
         python, *arguments = shlex.split(results[line][1].splitlines()[-1])
         assert python == sys.executable

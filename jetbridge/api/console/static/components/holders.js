@@ -7,7 +7,13 @@ import { live } from "./live.js";
 import { card, hint, link, mono, PAGE, table } from "./ui.js";
 
 const STATES = { held: "In use", reserved: "Reserved, unused", waiting: "Waiting", free: "Free", offline: "Offline" };
-const NO_TIME = { held: "No time limit", reserved: null, waiting: "Not known", free: null, offline: "Its host is back" };
+const NO_TIME = {
+  held: "No time limit",
+  reserved: null,
+  waiting: "Not known",
+  free: null,
+  offline: "Its host is back",
+};
 
 /** @returns {Promise<HolderList>} */
 const load = () => get(`${OURS}/holders`);
