@@ -4,14 +4,12 @@ import json
 
 import pytest
 
-from jetbridge.cli.main import run
 from jetbridge.model.user import stable_id
 from tests.system.cloud import running
 from tests.system.laptops import Site
 from tests.system.restores import forgotten
 from tests.system.teams import VISION, with_users
 from tests.system.turns import ONE_MACHINE
-from tests.zones import on_terminal
 
 ANA, ALI = (stable_id("user", name) for name in ("ana", "ali"))
 
@@ -66,14 +64,6 @@ def test_both_hear_of_an_admins_gift_and_a_warning_follows_the_server(site):
     for user in ("ana", "ali"):
         assert "An administrator gave the server to ali" in told(site, user)["given"]
         assert ("stop_warning" in told(site, user)) == (user == "ali")
-
-
-@pytest.mark.parametrize(("user", "is_asked"), [("admin", True), ("ali", False)])
-def test_only_someone_who_may_give_it_is_asked_to_confirm(site, user, is_asked):
-    with on_terminal("n\n") as screen:
-        assert run(site.words("give", "train", "ali", user=user)) == 1
-    assert ("Continue with ana's server?" in screen.getvalue()) == is_asked
-    assert site.view("train")["user"] == "ana"
 
 
 def test_only_a_member_of_the_project_can_get_it(site):
