@@ -368,8 +368,7 @@ class ComputeAgent:
     ) -> replies.Done:
         change(self.host, context, payload)
         self._report_storage()
-        view, is_adopted = store.view(self.host), change is lost_volumes.adopt
-        restored_guests.record_volumes(self.host, view, also_released=is_adopted, only=payload["volume_id"])
+        restored_guests.record_volumes(self.host, store.view(self.host))
         self._refresh_inventory()
         return {}
 
@@ -379,7 +378,7 @@ class ComputeAgent:
 
     def _recover_volume(self, context: RequestContext, payload: payloads.RecoverVolume) -> replies.Done:
         lost_volumes.recover(self.host, context, payload)
-        restored_guests.record_volumes(self.host, store.view(self.host), also_released=True, only=payload["volume_id"])
+        restored_guests.record_volumes(self.host, store.view(self.host))
         self._run_in_background(self._run_follow_ups)
         return {}
 

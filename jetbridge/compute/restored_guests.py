@@ -32,27 +32,22 @@ from jetbridge.volume.slots import record_attached
 logger = logging.getLogger(__name__)
 
 
-def record_volumes(host: AgentHost, view: HostView, *, also_released: bool = False, only: str | None = None) -> bool:
-    """Record the free local volumes that the guests have. Return whether there were any.
-
-    A stale definition may still have a volume that was detached while the host was down. A released server's is always
-    stale, so it counts only with ``also_released``, right after a restore or the recovery of the ``only`` volume.
-    """
+def record_volumes(host: AgentHost, view: HostView) -> bool:
+    """Record the free local volumes that the guests have. Return whether there were any."""
     with host.database.read() as conn:
         free = volumes.unattached_on(conn, host.name) if view.servers and used_devices.was_ever_restored(conn) else ()
     found = False
     if free:
         for claim, info in _idle_guests(view):
             uuid = claim.server.uuid
-            is_stale = claim.server.stale_definition and info.state not in RUNNING
-            if is_stale and not (also_released and claim.server.is_released):
-                continue
+            # A stopped guest is about to lose the volumes that were detached while the host was down.
+            leaving = () if info.state in RUNNING else claim.server.detached_volumes
             with host.locks.try_hold(uuid) as is_idle, suppress(DomainNotFound, GuestXmlInvalid):
                 slots = (
                     slots_of(host.connection.domain_xml(info.name)) if is_idle and not store.is_busy(host, uuid) else {}
                 )
                 for volume_id, slot in slots.items():
-                    if volume_id not in free or slot is None or only not in (None, volume_id):
+                    if volume_id not in free or slot is None or volume_id in leaving:
                         continue
                     if host.database.write(partial(record_attached, server_uuid=uuid, volume_id=volume_id, slot=slot)):
                         text = "Volume %s was attached to server %s after the backup, and is recorded again"
@@ -90,7 +85,7 @@ class RestoreReport:
         view = store.view(host)
         if is_first:
             lost_disks.require_report(host)
-            if record_volumes(host, view, also_released=True):
+            if record_volumes(host, view):
                 view = store.view(host)
             view = replace(view, busy=frozenset())  # the cancelled operations may still be correcting Placement
             _record_noted_changes(host, view, due)

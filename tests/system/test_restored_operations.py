@@ -31,7 +31,7 @@ from tests.system.moves import (
 from tests.system.queues import RELEASE, WAIT
 from tests.system.restored_operations import restore, wait_idle
 from tests.system.restores import refusal
-from tests.system.volumes import GPU, Volume, boot, new, volume_files
+from tests.system.volumes import GPU, Volume, boot, check_attachments, new, volume_files
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
@@ -389,6 +389,23 @@ def test_a_server_whose_shelve_had_left_its_host_keeps_no_attachment_there(launc
     cloud.until(lambda: cloud.sql(query) == [("reserved", None)], "the volume is only reserved")
     guest.do("unshelve")
     assert volume.read_in(guest) == volume.id
+
+
+@pytest.mark.parametrize("step", ["stop-guest", "give-back", "update-allocation"])
+def test_a_server_that_was_being_released_keeps_a_volume_from_after_the_backup(launch, step):
+    cloud = launch(fleet(host("h1", [gpu(1)], disk_gb=100)))
+    backups = Backups(cloud)
+    guest = Guest.boot(cloud, GPU | RELEASE)
+    backups.recording = True
+    guest.do("os-stop")
+    backups.recording = False
+    volume = Volume.create(cloud)
+    volume.attach(guest)
+    [archive] = backups.at(step)
+    restore(cloud, archive)
+    cloud.update_resources("h1")
+    assert [each["id"] for each in cloud.show(guest.id)["os-extended-volumes:volumes_attached"]] == [volume.id]
+    check_attachments(cloud)
 
 
 @pytest.mark.parametrize("step", ["claim", "prepare"])
