@@ -60,7 +60,8 @@ def _findings(host: AgentHost) -> list[AuditFinding]:
         if any(each.code == UNDEFINED for each in warnings):
             busy |= {uuid}
     findings += _domain_findings(placed, busy, domains, orphaned_domains(host, domains, view.claimants, view.busy))
-    findings += _unknown_guests(host, domains, placed)
+    owners = host.connection.folders.owners()
+    findings += _unknown_guests(host, domains, placed, owners)
     findings += _guests_of_other_hosts(host, view)
     findings += full_disk.findings(host, domains)
     findings += volumes.findings(host, view)
@@ -70,7 +71,7 @@ def _findings(host: AgentHost) -> list[AuditFinding]:
     findings += [_lost_disk_finding(host, disk, view) for disk in lost_disks.find(host)]
     findings += volume_records.findings(host)
     findings += _reverted_resizes(host, view)
-    findings += _guests_without_disks(host, view)
+    findings += _guests_without_disks(view, owners)
     findings += [_retained_disk_finding(host, claim) for claim in view.claims if claim.role is Role.RETAINED]
     if host.placement is not None:
         findings += _allocation_findings(host, host.placement.by(host.source), view)
@@ -116,9 +117,8 @@ def _reverted_resizes(host: AgentHost, view: HostView) -> list[AuditFinding]:
     ]
 
 
-def _guests_without_disks(host: AgentHost, view: HostView) -> list[AuditFinding]:
+def _guests_without_disks(view: HostView, owners: Mapping[str, str | None]) -> list[AuditFinding]:
     """Other findings cover a server without a domain, and one whose disks are in another folder."""
-    owners = host.connection.folders.owners()
     unaccounted = view.domains.keys() - view.busy - set(owners.values())
     advice = "Check that the host's disk is mounted. If the data is lost, run `jetbridge backups restore --all`"
     return [
@@ -162,10 +162,11 @@ def _lost_disk_finding(host: AgentHost, disk: UnusedDisk, view: HostView) -> Aud
     return AuditFinding("domains", disk.id, text)
 
 
-def _unknown_guests(host: AgentHost, domains: Sequence[DomainInfo], placed: Mapping[str, str]) -> list[AuditFinding]:
+def _unknown_guests(
+    host: AgentHost, domains: Sequence[DomainInfo], placed: Mapping[str, str], owners: Mapping[str, str | None]
+) -> list[AuditFinding]:
     """List the domains and guest folders that the database has no server for, with the commands that remove them."""
     folders = host.connection.folders
-    owners = folders.owners()
     known = known_servers(host, [*(info.uuid for info in domains), *filter(None, owners.values())])
     unknown_folders = {
         name for name, owner in owners.items() if owner not in known and (owner or name not in placed.values())
