@@ -141,9 +141,10 @@ def the_admin_limits_the_turn_and_carol_ends_it(week, page):
 
     week.arrive("carol")
     expect(week.bar).to_contain_text("amy gave the server to carol")
+    expect(week.bar).to_contain_text("changed the server's time limit")
     expect(page.locator("body")).not_to_contain_text(re.compile(r"\b(dan|decode|speech)\b"), use_inner_text=True)
     week.open("tune")
-    week.expect_once("Owner: carol (you)", "time limit", "Its key is not one of your key pairs")
+    week.expect_once("Owner: carol (you)", "This server has a time limit", "Its key is not one of your key pairs")
     check_layout(page, "week-given")
     act(page, "Stop", "Stopped and released")
     week.cloud.wait(week.servers["decode"], "ACTIVE")
