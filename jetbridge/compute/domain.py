@@ -40,6 +40,7 @@ from jetbridge.db.compute_nodes import ComputeNode, traits_of
 from jetbridge.errors import (
     BuildAborted,
     Conflict,
+    DisksMissing,
     Forbidden,
     HypervisorError,
     Invalid,
@@ -217,6 +218,8 @@ def _deliver_to_guest(host: AgentHost, context: RequestContext, claim: Claim, dr
     try:
         if has_addresses or has_job or _has_pending_login(server) or (ran_before and recipes.concern(server)):
             _renew_config_drive(host, context, claim, drivers)
+    except DisksMissing:
+        raise
     except JetbridgeError as error:
         fields = log_fields(context, server.uuid)
         logger.warning("Could not renew the config drive of server %s: %s", server.uuid, error, extra=fields)

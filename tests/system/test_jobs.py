@@ -1,6 +1,7 @@
 """A job runs once at its server's turn, and the server then gives back its GPU."""
 
 import base64
+import shutil
 
 import pytest
 
@@ -216,3 +217,14 @@ def test_the_command_and_the_log_stay_in_the_project_and_go_with_the_server(site
     assert tables_with(site, "s3cret") == ["job_texts"]
     site.remove(server)
     assert tables_with(site, "s3cret") == []
+
+
+def test_a_job_on_a_server_without_disks_does_not_blame_the_config_drive(site):
+    server = site.run(site.flavor(GPU), "ana")
+    Guest(site.cloud, server).do("os-stop")
+    [folder] = site.cloud.state.glob("sim/h1/guests/instance-*")
+    shutil.rmtree(folder)
+    site.submit(server, "true").raise_for_status()
+    assert site.outcome(server) == ("not_run", "start-failed")
+    query = "SELECT failure FROM instance_actions WHERE instance_uuid = :id AND failure IS NOT NULL"
+    assert site.cloud.sql(query, id=server) == [("failed.disks",)]
