@@ -19,7 +19,7 @@ from jetbridge.conductor.operations.turns import update_allocation
 from jetbridge.conductor.operations.volumes import Later, VolumeSteps
 from jetbridge.config.settings import Settings
 from jetbridge.config.volume_options import uses_cinder
-from jetbridge.db import operations, servers
+from jetbridge.db import compute_nodes, operations, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -154,6 +154,8 @@ class Conductor:
         uuid = job.server.uuid
 
         def mark_deleted(conn: Connection) -> None:
+            for node_id in sorted({claim.compute_node_id for claim in job.claims.values()}):
+                compute_nodes.mark_changed(conn, node_id)
             if servers.soft_delete(conn, uuid):
                 notice_events.server_deleted(conn, job.server, job.context)
 

@@ -308,3 +308,19 @@ def test_a_waiting_unshelve_takes_its_volume_to_the_host_that_becomes_free(tmp_p
         queue.remove(holders["h2"])
         assert host_of(queue.active(shelved["h1"])) == "h2"
         assert list(queue.listed()) == [shelved["h2"]]
+
+
+@pytest.mark.all_in_one
+def test_a_server_that_was_deleted_while_its_host_was_down_leaves_its_disk_space_to_the_queue(launch):
+    other = host("h2", [], disk_gb=10)
+    both = fleet(host("h1", [gpu(1)], disk_gb=100), other)
+    cloud = launch(both)
+    without_gpu = cloud.boot(cloud.flavor("cpu", {}, disk=60))
+    cloud.wait(without_gpu, "ACTIVE")
+    waiting = cloud.boot(cloud.flavor("gpu", gpus(1) | WAIT, disk=60))
+    cloud.until(lambda: cloud.sql("SELECT 1 FROM builds WHERE step = 'wait'"), "the request waits")
+    cloud.reload(fleet(other))
+    cloud.delete(without_gpu)
+    cloud.wait_gone(without_gpu)
+    cloud.reload(both)
+    cloud.wait(waiting, "ACTIVE")
