@@ -65,7 +65,8 @@ FAULTS = {
         "jetbridge/steps/runner.py",
         "            if free:\n",
         "            if True:\n",
-        "without a domain|although nothing is broken|does not run|the log has errors",  # a step has run twice
+        # These follow from a step that has run twice.
+        "without a domain|although nothing is broken|does not run|the log has errors|Placement matches the database",
         seed=11,
     ),
     "a_sweep_goes_before_all_colleagues": Fault(
