@@ -88,6 +88,7 @@ COMMANDS = {
 }
 _COMMAND = rf"({'|'.join(COMMANDS)}) ([0-9a-f-]{{36}})"
 _SUGGESTION = re.compile(rf"{_COMMAND}(?:` and then `{_COMMAND})?")
+_FLAGS_LAST = re.compile(r"( [0-9a-f-]{36})((?: --without-gpus| --queue 7d)+)")
 _PROMISED = (
     "promised to (a reservation|requests in the queue)|no host would have room for reservation"
     "|reservation .* cannot cover jetbridge:preemptible"
@@ -276,6 +277,7 @@ class Members:
             assert "stop" in offered, f"{user} cannot stop {server}"
 
     def _follow_advice(self, user: str, text: str, rng: random.Random) -> None:
+        text = _FLAGS_LAST.sub(r"\2\1", text)  # a sentence's command has its flags after the server
         if not (suggestions := _SUGGESTION.findall(text)):
             return
         words = [each for each in rng.choice(suggestions) if each]
