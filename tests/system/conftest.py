@@ -113,6 +113,11 @@ def launch(request: pytest.FixtureRequest, tmp_path: Path, database: str | None,
             wanted = replace(settings or Settings(), database_connection=database)
             if deployment != SEPARATE:
                 return stack.enter_context(running(tmp_path, content, wanted))
+            if wanted.auth_strategy == "http_basic" and wanted.placement_username is None:
+                # Separate services log in to Placement. This is the admin of `with_users`.
+                wanted = replace(
+                    wanted, placement_auth_type="http_basic", placement_username="admin", placement_password="secret"
+                )
             cloud = SeparateCloud(tmp_path, request.getfixturevalue("rabbit"), wanted)
             cloud.write_fleet(content)
             if database is not None:

@@ -13,6 +13,7 @@ from tests.system.queues import MODELS, QUEUE, RELEASE, gpus, limit, one_gpu_per
 from tests.system.reservations import PATH, in_hours, parse_time, reservation_settings
 from tests.system.teams import host_of
 
+pytestmark = pytest.mark.all_in_one  # the tests move the clock, and run passes of the queue
 WAIT = {"jetbridge:wait": "7d"}
 WANTED = "wanted.no_time_limit"
 

@@ -11,6 +11,7 @@ from jetbridge.cli.main import run
 from tests.servers.databases import SERVERS
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.nova_source import NovaSource, alias_line
+from tests.system.separate import SeparateCloud
 from tests.system.teams import VISION, Teams, host_of, with_users
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
@@ -71,7 +72,13 @@ def test_members_get_their_flavor_key_and_quotas_on_a_handed_over_host(launch, t
     assert (defaults["instances"], defaults["cores"], defaults["ram"]) == (10, 7, -1)
     assert "zone is not available" in teams.create("public", availability_zone="lab").text
 
-    teams.cloud.reload(fleet(host("cpu", []), H1))
+    hosts = fleet(host("cpu", []), H1)
+    if isinstance(teams.cloud, SeparateCloud):  # its running agents serve only the hosts that they were started for
+        teams.cloud.write_fleet(hosts)
+        teams.cloud.start_service("compute-2", ["compute", "--host", "h1"])
+        teams.cloud.wait_ready("compute-2")
+    else:
+        teams.cloud.reload(hosts)
     teams.cloud.wait_hosts_reported()
     outside = teams.cloud.flavor(
         "outside", {**GPU, f"member_of:{aggregate_named(teams, 'vision')['uuid']}": "forbidden"}
