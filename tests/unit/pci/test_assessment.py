@@ -34,3 +34,16 @@ def test_a_function_in_use_names_each_use_and_gets_the_advice_that_is_safe_for_a
     assert "stop using the drive first" in problem.fix
     assert in_use(NEIGHBOUR, Usage(error="the helper is down")).code == "unchecked"
     assert in_use(NEIGHBOUR, Usage()) is None
+
+
+@pytest.mark.parametrize(
+    ("kind", "advice"),
+    [
+        (UseKind.VOLUME, "deactivate it on the host"),
+        (UseKind.NETWORK, "move the host's network"),
+        (UseKind.MODESET, "modeset=0"),
+        (UseKind.PROCESS, "stop that process"),
+    ],
+)
+def test_each_kind_of_use_has_its_own_advice(kind, advice):
+    assert advice in in_use(GPU, Usage((Use(kind, "it is busy"),))).fix

@@ -47,3 +47,8 @@ def test_a_processors_graphics_are_known_by_their_address_their_slot_or_their_pr
     radeon, usb = function("1002:ffff"), function("1022:15b6", "0000:10:00.3", "0x0c0330")
     assert gpu_models.is_integrated(radeon, {usb["address"]: usb})
     assert not gpu_models.is_integrated(radeon, {})
+
+
+def test_a_future_instinct_is_known_by_its_class():
+    assert gpu_models.is_instinct_pf(function("1002:ffff", class_code="0x120000"))
+    assert not gpu_models.is_instinct_pf(function("1002:ffff"))
