@@ -39,7 +39,7 @@ class Reader:
             "SECRET": PASSWORD,
             "nova.conf": str(nova.conf),
         }
-        self.shells = {"admin": self._shell("admin"), "member": self._shell("alice")}
+        self.shells = {"admin": self._shell("admin"), "owner": self._shell("alice")}
         steps = ((who, each) for who in (*self.shells, "gpu1") for each in commands_of(PAGE, f"console {who}"))
         self.steps = sorted(steps, key=lambda step: step[1].line)
 
