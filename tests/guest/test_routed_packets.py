@@ -321,7 +321,9 @@ def check_refusals(state, hosts, flows, traffic):
     """A closed destination gives an error, and a guest behind its security group gives none."""
     connections = [flow for flow in flows if flow.protocol == "tcp"]
     assert {flow for flow in connections if is_closed_by_admin(state, hosts, flow)} <= traffic.refused
-    between_guests = ((flow, *ends(state, flow)) for flow in connections)
+    # A host withdraws the floating IP of a disabled port. It is then an unused address of the LAN, which may be closed.
+    withdrawn = {port.floating_ip for port in state.ports.values() if not port.enabled}
+    between_guests = ((flow, *ends(state, flow)) for flow in connections if flow.address not in withdrawn)
     assert not [flow for flow, client, server in between_guests if client and server and flow in traffic.refused]
 
 
