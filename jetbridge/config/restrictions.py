@@ -29,6 +29,8 @@ _RESTRICTING = tuple(
 )
 _UNMISTAKABLE = ("auth_strategy", "http_basic_auth_user_file", "policy_file")
 
+_Sections = Mapping[str, Mapping[str, object]]
+
 Assigned = Mapping[str, tuple[Setting, Sequence[Entry]]]
 """Each option that was read and its entries, by lower-case label."""
 
@@ -46,11 +48,18 @@ def ignored_restrictions(file: Sequence[Entry], assigned: Assigned) -> Iterator[
             yield from _indented(entry)
 
 
-def refuse_in_host_config(config: Mapping[str, Mapping[str, object]], origin: str) -> None:
-    """Raise ``InvalidConfiguration`` if a fleet file gives a host a restriction that only the control plane reads."""
+def refuse_in_host_config(config: _Sections, origin: str, in_effect: _Sections | None = None) -> None:
+    """Raise ``InvalidConfiguration`` if a fleet file gives a host a restriction that only the control plane reads.
+
+    ``in_effect`` holds the options that the control plane took from the same file. Every host inherits them.
+    """
     for setting in _RESTRICTING:
-        if setting.name in config.get(setting.group, ()) and side_of(setting) == "control plane":
-            cause = f"{setting.label} restricts access, but a fleet file cannot set it"
+        section = config.get(setting.group, {})
+        if setting.name not in section or side_of(setting) != "control plane":
+            continue
+        applied = (in_effect or {}).get(setting.group, {})
+        if setting.name not in applied or applied[setting.name] != section[setting.name]:
+            cause = f"{setting.label} restricts access, but would have no effect here"
             raise InvalidConfiguration(reason=f"{origin}: {cause}; move it to the file of --config-file")
 
 

@@ -42,6 +42,8 @@ class AllInOne(Process):
     A ``port`` or ``placement_port`` of 0 picks a free one. ``spawn`` starts the embedded Placement's process.
     """
 
+    _has_control_plane = True
+
     def __init__(
         self,
         settings: Settings,

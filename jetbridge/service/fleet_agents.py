@@ -89,6 +89,7 @@ class FleetAgents:
         state_dir: Path,
         *,
         select_hosts: Callable[[Fleet], Fleet] = lambda fleet: fleet,
+        with_control_plane: bool = False,
     ) -> None:
         self._agents = agents
         self._resources = resources
@@ -97,6 +98,7 @@ class FleetAgents:
         self._select_hosts = select_hosts
         self._fleet = select_hosts(fleet)
         self._startup_settings = fleet_settings(base, fleet)
+        self._control_plane_config = fleet.config if with_control_plane else None
         self._hosts: dict[str, FleetHost] = {}
         self._machines: dict[str, _Machine] = {}  # includes hosts that left the fleet
         self._reloading = threading.Lock()
@@ -209,7 +211,7 @@ class FleetAgents:
     def _settings(self, host: FleetHost) -> Settings:
         origin = f"{self._fleet.path}, host {host.name}"
         settings = apply_overrides(self._base, host.config, origin)
-        refuse_in_host_config(host.config, origin)
+        refuse_in_host_config(host.config, origin, self._control_plane_config)
         return settings
 
     def _apply_host_change(self, host: FleetHost, settings: Settings) -> None:

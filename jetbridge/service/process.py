@@ -107,6 +107,8 @@ class Process:
     A normal exit would wait for them, so the process must exit as if killed. The next start, or another process,
     recovers their operations.
     """
+    _has_control_plane = False
+    """Whether the API, the scheduler and the conductor all run in this process, with its settings."""
 
     def __init__(
         self,
@@ -323,7 +325,15 @@ class Process:
             if self._runs_guests:
                 self.agents.start([local_agent(resources, self.settings, self.state.path)])
             return None
-        fleet = FleetAgents(self.agents, resources, self._fleet, self._base, self.state.path, select_hosts=select_hosts)
+        fleet = FleetAgents(
+            self.agents,
+            resources,
+            self._fleet,
+            self._base,
+            self.state.path,
+            select_hosts=select_hosts,
+            with_control_plane=self._has_control_plane,
+        )
         fleet.start()
         return fleet
 

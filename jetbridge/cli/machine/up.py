@@ -131,6 +131,7 @@ def up(
         base_url = service.start()
     try:
         garbage_collector.tune_gc()
+        settings = service.settings  # with the fleet file's options
         if settings.auth_strategy == "http_basic":
             note(f"clients need OS_USERNAME and OS_PASSWORD too, of a user in {settings.http_basic_auth_user_file}")
         elif settings.auth_strategy == "keystone":
