@@ -153,7 +153,7 @@ class Guest:
 
     def wait(self, status, seconds=300):
         self.machine.until(lambda: self.show()["OS-EXT-STS:task_state"] is None, seconds)
-        assert self.show()["status"] == status, self.show().get("fault")
+        assert self.show()["status"] == status, str(self.show().get("fault"))  # pytest would shorten a dict
         return self
 
     def log(self, wait_for=""):
