@@ -37,6 +37,8 @@ PASSWORD = "lab"
 FORK_SERVER = "tests.lab.fork_server"
 SECONDS = 900
 """Default timeout. It is long because guests run in nested emulation, on a machine that may be busy."""
+LINUX_BOOT_SECONDS = 1800
+"""On a slow machine, a Linux guest can need ten minutes to reach its PCI drivers."""
 
 
 def wait_for(what: str, poll: Callable[[], T | None], seconds: float = SECONDS, pause: float = 1) -> T:

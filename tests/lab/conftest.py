@@ -13,7 +13,7 @@ from lab.cache import LabError
 from lab.guest import guest_kernel
 from lab.hardware import ALL
 from lab.machine import Machine, attach, start
-from tests.lab.cloud import FORK_SERVER, Cloud, Guest, compile_project, refresh
+from tests.lab.cloud import FORK_SERVER, LINUX_BOOT_SECONDS, Cloud, Guest, compile_project, refresh
 from tests.lab.setups import COMMON, Setup
 
 
@@ -44,10 +44,10 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Set a timeout that covers starting L1, and group scenarios by setup, because a switch takes half a minute."""
+    """Set a timeout that covers starting L1 and two Linux boots. Group scenarios by setup, because a switch is slow."""
     lab_items = [item for item in items if item.path.is_relative_to(Path(__file__).parent)]
     for item in lab_items:
-        item.add_marker(pytest.mark.timeout(3600))
+        item.add_marker(pytest.mark.timeout(3 * LINUX_BOOT_SECONDS))
     setups = list(dict.fromkeys((COMMON.name, *(_setup_name(item) for item in lab_items))))
     lab_items.sort(key=lambda item: setups.index(_setup_name(item)))
     items[:] = [item for item in items if item not in lab_items] + lab_items

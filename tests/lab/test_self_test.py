@@ -7,7 +7,7 @@ import pytest
 
 from lab.hardware import EDU
 from lab.small_linux import COMMAND_LINE, small_linux
-from tests.lab.cloud import PASSWORD, SECONDS
+from tests.lab.cloud import LINUX_BOOT_SECONDS, PASSWORD
 
 # Linux cannot place a 32-bit BAR with this alignment, so it leaves the BAR unassigned.
 IMPOSSIBLE_ALIGNMENT = f"pci=resource_alignment=32@pci:{EDU.ids}"
@@ -41,7 +41,7 @@ def self_test(cloud, image):
         "--ram",
         "256",
         "--timeout",
-        str(SECONDS),
+        str(LINUX_BOOT_SECONDS),
         "--json",
     ]
     done = subprocess.run(command, env=cloud.environment, capture_output=True, text=True, check=False)

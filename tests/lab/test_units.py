@@ -9,7 +9,7 @@ from jetbridge.install.shipped import shipped_text
 from lab.cache import LAB, PROJECT
 from lab.hardware import NIC0
 from lab.small_linux import COMMAND_LINE, READY, small_linux
-from tests.lab.cloud import Cloud, Guest, wait_for
+from tests.lab.cloud import LINUX_BOOT_SECONDS, Cloud, Guest, wait_for
 from tests.lab.setups import Setup, alias, device_spec
 
 SETUP = Setup(
@@ -95,7 +95,7 @@ def test_linux_drives_a_device_under_the_shipped_units(cloud, machine, scenario)
     )
     assert cloud.settled(server.id).status == "ACTIVE", cloud.log()
     guest = Guest(cloud, server.id)
-    wait_for("Linux has booted", lambda: READY in guest.console() or None, 1800, 15)
+    wait_for("Linux has booted", lambda: READY in guest.console() or None, LINUX_BOOT_SECONDS, 15)
     console = guest.console()
     assert re.search(f"{NIC0.ids}.*Kernel driver in use: e1000e.*{NIC0.mac}", console, re.DOTALL), console
     scenario.evidence.append(f"lspci: {NIC0.ids} on e1000e, MAC {NIC0.mac}")
