@@ -14,6 +14,7 @@ import pytest
 
 from scripts.suites import CI, RELEASE, ROOT, Run, suites_of, table
 from tests import outcomes
+from tests.processes import wait_ended
 
 MAKEFILE = "first second third:\n\techo $@ $(WORD) >>ran\n\ttest ! -e break-$@\n"
 PLAN = ((("first", "second WORD=two"),), (("third",),))
@@ -92,19 +93,10 @@ def busy(tmp_path):
     runner.wait()
 
 
-def wait_ended(process):
-    """Wait until the process has ended. A container's init may never reap it."""
-    end = time.monotonic() + 30
-    with suppress(psutil.NoSuchProcess):
-        while process.status() != psutil.STATUS_ZOMBIE:
-            assert time.monotonic() < end, f"{process} still runs"
-            time.sleep(0.05)
-
-
 def test_sigterm_ends_a_program_that_a_recipes_shell_has_started(busy):
     runner, program = busy
     runner.terminate()
-    wait_ended(program)
+    wait_ended(program.pid)
 
 
 def test_no_run_starts_while_a_suite_of_a_killed_run_goes_on(busy, tmp_path):
@@ -118,7 +110,7 @@ def test_no_run_starts_while_a_suite_of_a_killed_run_goes_on(busy, tmp_path):
 
     program.kill()
     for process in suite:
-        wait_ended(process)
+        wait_ended(process.pid)
     assert subprocess.run([*RUN_LAB, "--resume"], cwd=tmp_path, capture_output=True).returncode == 0
 
 

@@ -23,6 +23,7 @@ from jetbridge.db.cleanings import Cleaning
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.pci.device import Condition, Status
 from jetbridge.virt.cleaner import MARK, Cleaner, Outcome
+from tests.processes import wait_ended
 from tests.unit.compute import tracker
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench, request
 
@@ -261,14 +262,11 @@ def test_stopping_the_service_interrupts_the_cleaner(bench: MakeBench, tmp_path:
 def test_a_timeout_kills_the_cleaner_and_its_children(tmp_path: Path) -> None:
     """That includes a child in its own session."""
     child = tmp_path / "child"
-    text = f"setsid sh -c 'echo $$ >{child}; exec sleep 30' & sleep 30"
+    text = f"setsid sh -c 'echo $$ >{child}; exec sleep 120' & sleep 120"
     outcome = run_cleaner(script(tmp_path, text), ADDRESS, 1, "of-a-slow-one")
     assert outcome.reason == "the cleaner timed out after 1 s"
     assert outcome.exit_code == -signal.SIGKILL
-    left, end = Path("/proc") / child.read_text().strip() / "cmdline", time.monotonic() + 10
-    while left.exists() and left.read_bytes():  # an empty cmdline means a zombie
-        assert time.monotonic() < end, left.read_bytes()
-        time.sleep(0.05)
+    wait_ended(int(child.read_text()))
 
 
 @pytest.mark.parametrize("command", ["/nonexistent/wipe", "'unbalanced"])
