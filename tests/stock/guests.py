@@ -9,6 +9,7 @@ from jetbridge.image import tiny
 from lab.small_linux import READY
 
 BOOTED = tiny.MESSAGE.decode().strip()
+BOOT_SECONDS = 1800
 IGNORES_POWER_BUTTON = {"os_shutdown_timeout": "1"}
 
 
@@ -28,13 +29,16 @@ def boot_log(guest, earlier_boots=0):
     """Wait for Linux, and return the output of this boot.
 
     Its kernel sometimes deadlocks early on the emulated AMD-V. A reset keeps the same QEMU process, profile and devices.
+    Without KVM there is no deadlock, and a boot can take over five minutes, so a reset would only start it again.
     """
-    for _ in range(6):
-        deadline = time.monotonic() + 300
+    attempts = 6 if "<domain type='kvm'" in guest.virsh("dumpxml") else 1
+    for attempt in range(attempts):
+        if attempt:
+            warnings.warn("Linux did not boot within five minutes, and was reset", stacklevel=2)
+            guest.virsh("reset")
+        deadline = time.monotonic() + BOOT_SECONDS / attempts
         while time.monotonic() < deadline:
             if len(boots := guest.log().split(READY)) > earlier_boots + 1:
                 return boots[earlier_boots]
             time.sleep(5)
-        warnings.warn("Linux did not boot within five minutes, and was reset", stacklevel=2)
-        guest.virsh("reset")
     pytest.fail(f"Linux did not boot:\n{guest.log()}")
