@@ -63,7 +63,9 @@ RELEASE: Sequence[Phase] = (
             *("test-failover", "test-peer", "test-placement", "test-training", "test-driver", "test-small-client"),
         ),
     ),
-    (("test-stock DEBIAN=12",), ("lab", "test-stock DEBIAN=13")),
+    (("test-stock DEBIAN=12",), ("test-stock DEBIAN=13",)),
+    # The lab's machine has two CPUs. On one core, its service starves a Linux guest, which then misses its timeout.
+    (("lab",),),
 )
 
 PLANS = {"ci": CI, "release": RELEASE}

@@ -23,6 +23,7 @@ from openstack.connection import Connection
 from jetbridge.client.api import Client
 from jetbridge.service.statedir import write_clouds
 from jetbridge.steps.observer import Moment
+from lab import small_linux
 from lab.cache import PROJECT
 from lab.machine import SERVICE_PORT, Machine
 from tests.lab.console import READY, Report, read_report
@@ -39,6 +40,10 @@ SECONDS = 900
 """Default timeout. It is long because guests run in nested emulation, on a machine that may be busy."""
 LINUX_BOOT_SECONDS = 1800
 """On a slow machine, a Linux guest can need ten minutes to reach its PCI drivers."""
+LINUX_COMMAND_LINE = (
+    f"{small_linux.COMMAND_LINE} nowatchdog noreplace-smp tsc=reliable psi=0 rodata=off init_on_alloc=0"
+)
+"""A guest that is emulated twice spends a third of its time on timer ticks. These options shorten the ticks and the boot."""
 
 
 def wait_for(what: str, poll: Callable[[], T | None], seconds: float = SECONDS, pause: float = 1) -> T:
@@ -318,6 +323,9 @@ class Guest:
 
     def wait_ready(self) -> None:
         wait_for(f"the guest of {self.id} reports", lambda: True if READY in self._since_boot() else None)
+
+    def wait_for_linux(self) -> None:
+        wait_for("Linux has booted", lambda: small_linux.READY in self.console() or None, LINUX_BOOT_SECONDS, 15)
 
     def _since_boot(self) -> str:
         return self.console().rpartition("guest: up")[2]

@@ -6,8 +6,8 @@ import subprocess
 import pytest
 
 from lab.hardware import EDU
-from lab.small_linux import COMMAND_LINE, small_linux
-from tests.lab.cloud import LINUX_BOOT_SECONDS, PASSWORD
+from lab.small_linux import small_linux
+from tests.lab.cloud import LINUX_BOOT_SECONDS, LINUX_COMMAND_LINE, PASSWORD
 
 # Linux cannot place a 32-bit BAR with this alignment, so it leaves the BAR unassigned.
 IMPOSSIBLE_ALIGNMENT = f"pci=resource_alignment=32@pci:{EDU.ids}"
@@ -26,8 +26,15 @@ def linux_images(cloud, tmp_path_factory):
         "kernel_id": upload("linux-kernel", files.kernel, "aki", "aki"),
         "ramdisk_id": upload("linux-initrd", files.initrd, "ari", "ari"),
     }
-    upload("linux", disk, "raw", "bare", os_command_line=COMMAND_LINE, **parts)
-    upload("linux-without-bar", disk, "raw", "bare", os_command_line=f"{COMMAND_LINE} {IMPOSSIBLE_ALIGNMENT}", **parts)
+    upload("linux", disk, "raw", "bare", os_command_line=LINUX_COMMAND_LINE, **parts)
+    upload(
+        "linux-without-bar",
+        disk,
+        "raw",
+        "bare",
+        os_command_line=f"{LINUX_COMMAND_LINE} {IMPOSSIBLE_ALIGNMENT}",
+        **parts,
+    )
 
 
 def self_test(cloud, image):

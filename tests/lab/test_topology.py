@@ -5,8 +5,8 @@ import re
 
 from jetbridge.virt.guest import parse_domain
 from lab.hardware import CARD, NIC0, NIC1
-from lab.small_linux import COMMAND_LINE, READY, small_linux
-from tests.lab.cloud import LINUX_BOOT_SECONDS, Guest, wait_for
+from lab.small_linux import COMMAND_LINE, small_linux
+from tests.lab.cloud import Guest
 
 LIST_DEVICES = b"""cd /sys/bus/pci/devices
 for a in *; do read v <$a/vendor; read d <$a/device; read n <$a/numa_node; echo "found ${v#0x}:${d#0x} $n"; done
@@ -60,7 +60,7 @@ def test_linux_sees_each_device_on_its_numa_node(cloud, scenario):
     server = compute.create_server(name="linux", flavor_id=flavor.id, image_id=image, networks="none", user_data=script)
     assert cloud.settled(server.id).status == "ACTIVE", cloud.log()
     guest = Guest(cloud, server.id)
-    wait_for("Linux is up", lambda: READY in guest.console() or None, LINUX_BOOT_SECONDS, 10)
+    guest.wait_for_linux()
     nodes = {min(cell.host_nodes): cell.cell for cell in parse_domain(guest.xml()).cell_memory}
     expected = sorted((device.ids, str(nodes[device.node])) for device in (*CARD, NIC0, NIC1))
     found = re.findall(r"found (\S+) (\S+)", guest.console())

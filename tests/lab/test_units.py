@@ -8,8 +8,8 @@ import pytest
 from jetbridge.install.shipped import shipped_text
 from lab.cache import LAB, PROJECT
 from lab.hardware import NIC0
-from lab.small_linux import COMMAND_LINE, READY, small_linux
-from tests.lab.cloud import LINUX_BOOT_SECONDS, Cloud, Guest, wait_for
+from lab.small_linux import small_linux
+from tests.lab.cloud import LINUX_COMMAND_LINE, Cloud, Guest, wait_for
 from tests.lab.setups import Setup, alias, device_spec
 
 SETUP = Setup(
@@ -76,7 +76,9 @@ def linux_image(cloud):
         upload("kernel", "aki", linux.kernel.read_bytes()),
         upload("initrd", "ari", linux.initrd.read_bytes()),
     )
-    return upload("linux", "raw", bytes(1 << 20), kernel_id=kernel, ramdisk_id=ramdisk, os_command_line=COMMAND_LINE)
+    return upload(
+        "linux", "raw", bytes(1 << 20), kernel_id=kernel, ramdisk_id=ramdisk, os_command_line=LINUX_COMMAND_LINE
+    )
 
 
 def test_linux_drives_a_device_under_the_shipped_units(cloud, machine, scenario):
@@ -95,7 +97,7 @@ def test_linux_drives_a_device_under_the_shipped_units(cloud, machine, scenario)
     )
     assert cloud.settled(server.id).status == "ACTIVE", cloud.log()
     guest = Guest(cloud, server.id)
-    wait_for("Linux has booted", lambda: READY in guest.console() or None, LINUX_BOOT_SECONDS, 15)
+    guest.wait_for_linux()
     console = guest.console()
     assert re.search(f"{NIC0.ids}.*Kernel driver in use: e1000e.*{NIC0.mac}", console, re.DOTALL), console
     scenario.evidence.append(f"lspci: {NIC0.ids} on e1000e, MAC {NIC0.mac}")
