@@ -6,9 +6,9 @@ from contextlib import suppress
 import psutil
 
 
-def wait_ended(pid):
+def wait_ended(pid, seconds=30):
     """Wait until the process has ended. Init may reap it at any moment, or, in a container, never."""
-    end = time.monotonic() + 30
+    end = time.monotonic() + seconds
     with suppress(psutil.NoSuchProcess):
         process = psutil.Process(pid)
         while process.status() != psutil.STATUS_ZOMBIE:

@@ -7,9 +7,9 @@ import pytest
 
 from jetbridge.image import tiny
 from lab.small_linux import READY
+from tests.stock.server import SECONDS
 
 BOOTED = tiny.MESSAGE.decode().strip()
-BOOT_SECONDS = 1800
 IGNORES_POWER_BUTTON = {"os_shutdown_timeout": "1"}
 
 
@@ -36,7 +36,7 @@ def boot_log(guest, earlier_boots=0):
         if attempt:
             warnings.warn("Linux did not boot within five minutes, and was reset", stacklevel=2)
             guest.virsh("reset")
-        deadline = time.monotonic() + BOOT_SECONDS / attempts
+        deadline = time.monotonic() + SECONDS / attempts
         while time.monotonic() < deadline:
             if len(boots := guest.log().split(READY)) > earlier_boots + 1:
                 return boots[earlier_boots]

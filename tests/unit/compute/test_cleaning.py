@@ -262,11 +262,11 @@ def test_stopping_the_service_interrupts_the_cleaner(bench: MakeBench, tmp_path:
 def test_a_timeout_kills_the_cleaner_and_its_children(tmp_path: Path) -> None:
     """That includes a child in its own session."""
     child = tmp_path / "child"
-    text = f"setsid sh -c 'echo $$ >{child}; exec sleep 120' & sleep 120"
+    text = f"setsid sh -c 'echo $$ >{child}; exec sleep 30' & sleep 30"
     outcome = run_cleaner(script(tmp_path, text), ADDRESS, 1, "of-a-slow-one")
     assert outcome.reason == "the cleaner timed out after 1 s"
     assert outcome.exit_code == -signal.SIGKILL
-    wait_ended(int(child.read_text()))
+    wait_ended(int(child.read_text()), seconds=10)
 
 
 @pytest.mark.parametrize("command", ["/nonexistent/wipe", "'unbalanced"])
