@@ -49,6 +49,10 @@ class Cause(enum.StrEnum):
     HOST_LOST = "host-lost"
     WAIT_ENDED = "wait-ended"
     NO_ROOM = "no-room"
+    DISKS_MISSING = "disks-missing"
+    DEVICE_MISSING = "device-missing"
+    HOST_FAULT = "host-fault"
+    SERVICE_UNAVAILABLE = "service-unavailable"
     START_FAILED = "start-failed"
     OLD_AGENT = "old-agent"
     NO_REPORT = "no-report"
@@ -69,6 +73,10 @@ _REASONS: dict[str, str] = {
     Cause.HOST_LOST: "The server's host went down",
     Cause.WAIT_ENDED: "Its wait in the queue ended before its turn came",
     Cause.NO_ROOM: "No host had room for the server",
+    Cause.DISKS_MISSING: "The server's disks are missing on its host. Ask an administrator",
+    Cause.DEVICE_MISSING: "One of the server's devices is missing or was replaced. Ask an administrator",
+    Cause.HOST_FAULT: "The server could not be started, because of a fault on its host. Ask an administrator",
+    Cause.SERVICE_UNAVAILABLE: "The server could not be started, because a part of the service did not answer",
     Cause.START_FAILED: "The server could not be started",
     Cause.OLD_AGENT: "Jetbridge on the server's host is too old for jobs. An administrator must upgrade it",
     Cause.NO_REPORT: "The guest reported nothing for 20 minutes. A job needs a cloud image with cloud-init and systemd",

@@ -19,7 +19,15 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import WORKFLOWS, is_deleting
 
-_BY_FAILURE = {"queue.cancelled": Cause.CANCELLED, "queue.expired": Cause.WAIT_ENDED, NO_ROOM: Cause.NO_ROOM}
+_BY_FAILURE = {
+    "queue.cancelled": Cause.CANCELLED,
+    "queue.expired": Cause.WAIT_ENDED,
+    NO_ROOM: Cause.NO_ROOM,
+    "failed.disks": Cause.DISKS_MISSING,
+    "failed.device": Cause.DEVICE_MISSING,
+    "failed.host": Cause.HOST_FAULT,
+    "failed.service": Cause.SERVICE_UNAVAILABLE,
+}
 _BY_USER: dict[str, Cause] = {
     Eviction.TIME_LIMIT: Cause.TIME_LIMIT,
     Eviction.RESERVATION: Cause.RESERVATION,

@@ -76,9 +76,9 @@ def test_a_build_that_fails_after_its_job_began_does_not_run_it_on_another_host(
 
 
 @one_process
-@pytest.mark.parametrize("call", ["create_config_drive", "start_domain"])
+@pytest.mark.parametrize(("call", "cause"), [("create_config_drive", "start-failed"), ("start_domain", "host-fault")])
 @pytest.mark.parametrize("is_released", [True, False])
-def test_a_job_whose_start_fails_is_not_run(launch, call, is_released):
+def test_a_job_whose_start_fails_is_not_run(launch, call, cause, is_released):
     site = Jobs(launch(hosts("h1")))
     guest = Guest(site.cloud, site.run(site.flavor(GPU), config_drive=True))
     guest.do("os-stop")
@@ -86,7 +86,7 @@ def test_a_job_whose_start_fails_is_not_run(launch, call, is_released):
         guest.do("jetbridge:release")
     site.cloud.reload(hosts("h1", fail=call))
     site.submit(guest.id, "true").raise_for_status()
-    assert site.outcome(guest.id) == ("not_run", "start-failed")
+    assert site.outcome(guest.id) == ("not_run", cause)
     site.cloud.reload(hosts("h1"))
     assert (guest.do("os-start"), site.run_count(guest.id)) == ("ACTIVE", 0)
 
