@@ -54,10 +54,13 @@ def test_while_all_gpus_are_busy_the_command_restores_the_data_and_says_how_to_r
 
 @pytest.mark.slow
 def test_a_snapshot_decides_between_servers_of_one_name(nightly):
-    first, _ = nightly.boot("vm"), nightly.boot("vm", "bo")
+    first, second = nightly.boot("vm"), nightly.boot("vm", "bo")
     nightly.set_up()
     nightly.night()
     [saved] = [each for each in nightly.repository.snapshots() if each.subject == first.id]
+    listed = nightly("list", "vm")
+    assert all(text in listed for text in (saved.id[:8], first.id, second.id)), listed
+    assert second.id not in nightly("list", first.id)
     assert "several have the name" in nightly("restore", "vm", code=2)
     assert f"which holds {first.id}" in nightly("restore", "vm", "--snapshot", saved.id[:8])
 

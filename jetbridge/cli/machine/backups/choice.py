@@ -11,15 +11,22 @@ from jetbridge.cli.shared.times import local_time
 from jetbridge.model.backup import Kind
 
 
+def _subjects_named(snapshots: Sequence[Snapshot], key: str) -> set[str]:
+    if any(key in (each.subject, *each.volumes) for each in snapshots):
+        return {key}
+    subjects = {each.subject for each in snapshots if key == (each.tags.get("name") or each.tags["kind"])}
+    if not subjects:
+        raise CliError(_why_none(snapshots, key), NOT_FOUND)
+    return subjects
+
+
 def subject_named(snapshots: Sequence[Snapshot], key: str, prefix: str | None = None) -> str:
     """Return the ID of the server or volume that has this ID, or once had this name.
 
     The ``prefix`` of a snapshot's ID decides between namesakes.
     """
-    if any(key in (each.subject, *each.volumes) for each in snapshots):
-        return key
     newest = {each.subject: each for each in snapshots}
-    subjects = {each.subject for each in snapshots if key == (each.tags.get("name") or each.tags["kind"])}
+    subjects = _subjects_named(snapshots, key)
     if prefix and (chosen := subjects & {each.subject for each in snapshots if each.id.startswith(prefix)}):
         subjects = chosen
     if len(subjects) > 1:
@@ -27,15 +34,16 @@ def subject_named(snapshots: Sequence[Snapshot], key: str, prefix: str | None = 
         raise CliError(
             f"several have the name {key!r}: use one of the IDs {', '.join(map(_with_origin, choices))}", USAGE
         )
-    if not subjects:
-        raise CliError(_why_none(snapshots, key), NOT_FOUND)
     return subjects.pop()
 
 
 def named(snapshots: Sequence[Snapshot], key: str) -> list[Snapshot]:
-    """Return the snapshots that hold this server or volume. A volume's include those of the servers that had it."""
-    subject = subject_named(snapshots, key)
-    return [each for each in snapshots if subject in (each.subject, *each.volumes)]
+    """Return the snapshots that hold any server or volume with this ID or name.
+
+    A volume's include those of the servers that had it.
+    """
+    subjects = _subjects_named(snapshots, key)
+    return [each for each in snapshots if subjects & {each.subject, *each.volumes}]
 
 
 def _with_origin(snapshot: Snapshot) -> str:
