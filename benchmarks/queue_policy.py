@@ -131,7 +131,7 @@ def main() -> None:
     parser.add_argument("--sweep", action="store_true", help="run a sweep beside single requests")
     parser.add_argument("--returning", action="store_true", help="use servers that stop and return")
     parser.add_argument(
-        "--rate", type=float, default=185, help="of a copy, in MB/s; benchmarks.joined_move measures it"
+        "--rate", type=float, default=215, help="of a copy, in MB/s; benchmarks.joined_move measures it"
     )
     args = parser.parse_args()
     if args.sweep:
