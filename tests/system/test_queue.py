@@ -320,7 +320,11 @@ def test_a_server_that_was_deleted_while_its_host_was_down_leaves_its_disk_space
     waiting = cloud.boot(cloud.flavor("gpu", gpus(1) | WAIT, disk=60))
     cloud.until(lambda: cloud.sql("SELECT 1 FROM builds WHERE step = 'wait'"), "the request waits")
     cloud.reload(fleet(other))
+    generation = "SELECT generation FROM compute_nodes WHERE host = 'h1'"
+    before = cloud.sql(generation)
     cloud.delete(without_gpu)
     cloud.wait_gone(without_gpu)
+    assert cloud.sql(generation) > before, "the queue rereads only the hosts whose generation has changed"
     cloud.reload(both)
+    cloud.update_resources("h1")  # the deleted server's allocation stays until a periodic pass
     cloud.wait(waiting, "ACTIVE")
