@@ -168,7 +168,10 @@ class Notices:
             if run and run.guest != guest:
                 for user in run.people - actors:
                     told = [each for each in self._about(user, uuid) if each["id"] > run.notice]
-                    kinds = ("deleted",) if server.deleted else OUTCOMES
+                    kinds = OUTCOMES
+                    if server.deleted:
+                        # A stop ends the starter's turn, so only the owner learns of a delete that follows it.
+                        kinds = ("deleted",) if user in people else ("deleted", "stopped")
                     assert any(each["kind"] in kinds for each in told), (
                         f"{user} is not told that the guest of {uuid} went from {run.guest} to {guest}, by {actors}"
                     )
