@@ -186,6 +186,21 @@ class Cloud:
         images.create_image("guest", **more)
         images.create_image("brief-guest", **more, os_command_line="poweroff")
 
+    def upload_linux(self, name: str = "linux", kernel_options: str = LINUX_COMMAND_LINE) -> str:
+        """Upload the small Linux as a kernel, an initrd and an empty disk, and return the image's id."""
+        files = small_linux.small_linux()
+
+        def upload(image_name: str, disk_format: str, content: bytes, **properties: Any) -> str:
+            container_format = "bare" if disk_format == "raw" else disk_format
+            image = self.sdk.image.create_image(
+                image_name, data=content, disk_format=disk_format, container_format=container_format, **properties
+            )
+            return str(image.id)
+
+        kernel = upload(f"{name}-kernel", "aki", files.kernel.read_bytes())
+        initrd = upload(f"{name}-initrd", "ari", files.initrd.read_bytes())
+        return upload(name, "raw", bytes(1 << 20), kernel_id=kernel, ramdisk_id=initrd, os_command_line=kernel_options)
+
     def flavor(self, name: str) -> str:
         """Return the id of one of the setup's flavors, creating it on first use."""
         if found := self.sdk.compute.find_flavor(name):

@@ -6,7 +6,6 @@ import subprocess
 import pytest
 
 from lab.hardware import EDU
-from lab.small_linux import small_linux
 from tests.lab.cloud import LINUX_BOOT_SECONDS, LINUX_COMMAND_LINE, PASSWORD
 
 # Linux cannot place a 32-bit BAR with this alignment, so it leaves the BAR unassigned.
@@ -14,27 +13,9 @@ IMPOSSIBLE_ALIGNMENT = f"pci=resource_alignment=32@pci:{EDU.ids}"
 
 
 @pytest.fixture(scope="module")
-def linux_images(cloud, tmp_path_factory):
-    files, disk = small_linux(), tmp_path_factory.mktemp("linux") / "empty.raw"
-    disk.write_bytes(bytes(1 << 20))
-
-    def upload(name, path, disk_format, container_format, **properties):
-        formats = {"disk_format": disk_format, "container_format": container_format}
-        return cloud.sdk.image.create_image(name, filename=str(path), **formats, **properties).id
-
-    parts = {
-        "kernel_id": upload("linux-kernel", files.kernel, "aki", "aki"),
-        "ramdisk_id": upload("linux-initrd", files.initrd, "ari", "ari"),
-    }
-    upload("linux", disk, "raw", "bare", os_command_line=LINUX_COMMAND_LINE, **parts)
-    upload(
-        "linux-without-bar",
-        disk,
-        "raw",
-        "bare",
-        os_command_line=f"{LINUX_COMMAND_LINE} {IMPOSSIBLE_ALIGNMENT}",
-        **parts,
-    )
+def linux_images(cloud):
+    cloud.upload_linux()
+    cloud.upload_linux("linux-without-bar", f"{LINUX_COMMAND_LINE} {IMPOSSIBLE_ALIGNMENT}")
 
 
 def self_test(cloud, image):

@@ -5,8 +5,7 @@ import re
 
 from jetbridge.virt.guest import parse_domain
 from lab.hardware import CARD, NIC0, NIC1
-from lab.small_linux import COMMAND_LINE, small_linux
-from tests.lab.cloud import Guest
+from tests.lab.cloud import LINUX_COMMAND_LINE, Guest
 
 LIST_DEVICES = b"""cd /sys/bus/pci/devices
 for a in *; do read v <$a/vendor; read d <$a/device; read n <$a/numa_node; echo "found ${v#0x}:${d#0x} $n"; done
@@ -41,19 +40,8 @@ def test_host_reboot_keeps_every_assignment(cloud, scenario):
 def test_linux_sees_each_device_on_its_numa_node(cloud, scenario):
     """a Linux guest with two NUMA nodes sees each device on the node that matches the host's"""
     scenario.device = f"{CARD[0].name}, 2 x {NIC0.name}"
-    linux, compute = small_linux(), cloud.sdk.compute
-
-    def upload(kind, **more):
-        container = "bare" if kind == "raw" else kind
-        return cloud.sdk.image.create_image(f"linux-{kind}", disk_format=kind, container_format=container, **more).id
-
-    image = upload(
-        "raw",
-        data=bytes(1 << 20),
-        kernel_id=upload("aki", filename=str(linux.kernel)),
-        ramdisk_id=upload("ari", filename=str(linux.initrd)),
-        os_command_line=f"{COMMAND_LINE} maxcpus=1 nowatchdog",
-    )
+    compute = cloud.sdk.compute
+    image = cloud.upload_linux(kernel_options=f"{LINUX_COMMAND_LINE} maxcpus=1")
     flavor = compute.create_flavor(name="two-nodes", ram=256, vcpus=2, disk=0)
     compute.create_flavor_extra_specs(flavor, {"pci_passthrough:alias": "CARD:1,NIC:2", "hw:numa_nodes": "2"})
     script = base64.b64encode(LIST_DEVICES).decode()

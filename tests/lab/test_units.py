@@ -8,8 +8,7 @@ import pytest
 from jetbridge.install.shipped import shipped_text
 from lab.cache import LAB, PROJECT
 from lab.hardware import NIC0
-from lab.small_linux import small_linux
-from tests.lab.cloud import LINUX_COMMAND_LINE, Cloud, Guest, wait_for
+from tests.lab.cloud import Cloud, Guest, wait_for
 from tests.lab.setups import Setup, alias, device_spec
 
 SETUP = Setup(
@@ -65,22 +64,6 @@ def cloud(machine, serving, tmp_path_factory):
         )
 
 
-def linux_image(cloud):
-    def upload(name, disk_format, content, **properties):
-        return cloud.sdk.image.create_image(
-            name, data=content, disk_format=disk_format, container_format="bare", **properties
-        ).id
-
-    linux = small_linux()
-    kernel, ramdisk = (
-        upload("kernel", "aki", linux.kernel.read_bytes()),
-        upload("initrd", "ari", linux.initrd.read_bytes()),
-    )
-    return upload(
-        "linux", "raw", bytes(1 << 20), kernel_id=kernel, ramdisk_id=ramdisk, os_command_line=LINUX_COMMAND_LINE
-    )
-
-
 def test_linux_drives_a_device_under_the_shipped_units(cloud, machine, scenario):
     """Under systemd, Linux binds its driver to the device, and the cleaner then writes to sysfs."""
     scenario.device = NIC0.name
@@ -93,7 +76,7 @@ def test_linux_drives_a_device_under_the_shipped_units(cloud, machine, scenario)
     compute.create_flavor_extra_specs(flavor, {"pci_passthrough:alias": "NIC:1"})
     script = base64.b64encode(f"/usr/bin/lspci -nk -d {NIC0.ids}; cat /sys/class/net/*/address".encode()).decode()
     server = compute.create_server(
-        name="linux", flavor_id=flavor.id, image_id=linux_image(cloud), networks="none", user_data=script
+        name="linux", flavor_id=flavor.id, image_id=cloud.upload_linux(), networks="none", user_data=script
     )
     assert cloud.settled(server.id).status == "ACTIVE", cloud.log()
     guest = Guest(cloud, server.id)
