@@ -17,33 +17,33 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.workflow import Allocation, Update, storing, surplus
 from jetbridge.pci.start_failures import Cards
 from jetbridge.steps.observer import Moment
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 
 PART = "exchange-cards"
 
 Plan = Sequence[Exchange]
 
 
-def cards_of(host: AgentHost, job: Job, claim: Claim) -> list[Card]:
+def cards_of(host: AgentHost, run: StepRun, claim: Claim) -> list[Card]:
     """Return the cards that may be exchanged. Drives, ports and what the server had before the operation must stay."""
-    details = job.details
-    kept = {*_drives_and_ports(host, job, claim), *details.shared, *details.allocations.get(str(details.source), {})}
+    details = run.details
+    kept = {*_drives_and_ports(host, run, claim), *details.shared, *details.allocations.get(str(details.source), {})}
     return [
         card for driver in drivers_with(ExchangesCards, host.drivers_of(claim)) for card in driver.cards(claim, kept)
     ]
 
 
-def _drives_and_ports(host: AgentHost, job: Job, claim: Claim) -> set[str]:
-    return {key for driver in host.drivers_of(claim) for key in driver.kept(job.context, claim)}
+def _drives_and_ports(host: AgentHost, run: StepRun, claim: Claim) -> set[str]:
+    return {key for driver in host.drivers_of(claim) for key in driver.kept(run.context, claim)}
 
 
-def plan(host: AgentHost, job: Job, claim: Claim, cards: Sequence[Card], avoided: Cards) -> Plan | None:
+def plan(host: AgentHost, run: StepRun, claim: Claim, cards: Sequence[Card], avoided: Cards) -> Plan | None:
     """Choose replacements for those of ``cards`` that are ``avoided``. Return None if the host lacks one."""
     exchanges = []
     for driver in drivers_with(ExchangesCards, host.drivers_of(claim)):
         if any(card.kind == driver.kind and card.address in avoided for card in cards):
             own_cards = [card for card in cards if card.kind == driver.kind]
-            if (exchange := driver.plan_exchange(job.context, claim, own_cards, avoided)) is None:
+            if (exchange := driver.plan_exchange(run.context, claim, own_cards, avoided)) is None:
                 return None
             exchanges.append(exchange)
     return exchanges
@@ -51,7 +51,7 @@ def plan(host: AgentHost, job: Job, claim: Claim, cards: Sequence[Card], avoided
 
 def apply(
     host: AgentHost,
-    job: Job,
+    run: StepRun,
     claim: Claim,
     exchanges: Plan,
     in_transaction: Callable[[Connection], None],
@@ -62,15 +62,15 @@ def apply(
     Raises ``JetbridgeError`` if another server took a card first, or ``Promised`` if a reservation needs one. The claim
     then has its old cards.
     """
-    context, uuid, consumer = job.context, claim.server.uuid, _consumer(job)
+    context, uuid, consumer = run.context, claim.server.uuid, _consumer(run)
     allocations = {
-        key: _exchanged(each, exchanges) if key == consumer else each for key, each in job.details.allocations.items()
+        key: _exchanged(each, exchanges) if key == consumer else each for key, each in run.details.allocations.items()
     }
     taken = {provider: amounts for each in exchanges for provider, amounts in each.taken.items()}
     update |= storing(allocations=allocations, allocation_before=None)
 
     def write(tx: HostTransaction) -> None:
-        job.save(tx.conn, update)
+        run.save(tx.conn, update)
         changed = claim
         for exchange in exchanges:
             changed = exchange.reserve(tx, changed)
@@ -82,42 +82,42 @@ def apply(
         in_transaction(tx.conn)
 
     # The cards leave the domain's definition before they are freed.
-    job.commit(lambda conn: servers.update(conn, uuid, stale_definition=True))
-    domain.vacate(host, context, uuid, _drives_and_ports(host, job, claim))
+    run.commit(lambda conn: servers.update(conn, uuid, stale_definition=True))
+    domain.vacate(host, context, uuid, _drives_and_ports(host, run, claim))
     with host.report_lock:  # a report would restore the allocation of the old cards
         try:
             if host.placement is not None and taken:
                 before = host.placement.by(host.source, context, uuid).allocations(consumer).by_provider
-                job.commit(allocation_before=before)
-                _allocate(host, job, _exchanged(before, exchanges))
-            job.runner.observe(PART, Moment.RECORDED)
-            store.taking_devices(host, context, job.operation.kind, claim, write, taken)
+                run.commit(allocation_before=before)
+                _allocate(host, run, _exchanged(before, exchanges))
+            run.runner.observe(PART, Moment.RECORDED)
+            store.taking_devices(host, context, run.operation.kind, claim, write, taken)
         except JetbridgeError:
-            undo_unfinished(host, job)
+            undo_unfinished(host, run)
             raise
-    job.details = update.applied_to(job.details)
-    job.runner.observe(PART, Moment.CHANGED)
+    run.details = update.applied_to(run.details)
+    run.runner.observe(PART, Moment.CHANGED)
 
 
-def undo_unfinished(host: AgentHost, job: Job) -> None:
+def undo_unfinished(host: AgentHost, run: StepRun) -> None:
     """Restore the allocation after an exchange that changed only Placement."""
-    if job.details.allocation_before is not None:
+    if run.details.allocation_before is not None:
         with suppress(JetbridgeError):  # the operation's last step or the host's report then corrects it
-            _allocate(host, job, job.details.allocation_before)
-        job.commit(allocation_before=None)
+            _allocate(host, run, run.details.allocation_before)
+        run.commit(allocation_before=None)
 
 
-def _allocate(host: AgentHost, job: Job, allocation: Allocation) -> None:
+def _allocate(host: AgentHost, run: StepRun, allocation: Allocation) -> None:
     assert host.placement is not None
-    server = job.server
-    client = host.placement.by(host.source, job.context, server.uuid)
-    client.replace_allocations(_consumer(job), allocation, server.project_id, server.user_id)
+    server = run.server
+    client = host.placement.by(host.source, run.context, server.uuid)
+    client.replace_allocations(_consumer(run), allocation, server.project_id, server.user_id)
 
 
-def _consumer(job: Job) -> str:
+def _consumer(run: StepRun) -> str:
     """Return the consumer for which the scheduler allocated the new devices."""
-    details = job.details
-    return details.uuid if details.uuid in details.allocations else details.target or job.server.uuid
+    details = run.details
+    return details.uuid if details.uuid in details.allocations else details.target or run.server.uuid
 
 
 def _exchanged(allocation: Allocation, exchanges: Plan) -> Allocation:

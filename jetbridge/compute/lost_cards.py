@@ -27,7 +27,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, TaskState
 from jetbridge.model.workflow import storing
 from jetbridge.steps import evictions, lost_cards, workflows
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 
 logger = logging.getLogger(__name__)
 
@@ -38,38 +38,42 @@ def holds_one(host: AgentHost, server: Server) -> bool:
 
 
 def start(
-    host: AgentHost, job: Job, step: Callable[[AgentHost, Job], None], refresh_host: RefreshHost, waits: power.StopWaits
+    host: AgentHost,
+    run: StepRun,
+    step: Callable[[AgentHost, StepRun], None],
+    refresh_host: RefreshHost,
+    waits: power.StopWaits,
 ) -> None:
     """Run a step that starts a guest with the devices that it has. If one of them is lost, ask for an equal card."""
-    may_exchange = releases_on_stop(job.server.flavor) and job.workflow.needs.overlap is Overlap.POWER
-    if not (may_exchange and holds_one(host, job.server)):
+    may_exchange = releases_on_stop(run.server.flavor) and run.workflow.needs.overlap is Overlap.POWER
+    if not (may_exchange and holds_one(host, run.server)):
         try:
-            step(host, job)
+            step(host, run)
             return
         except JetbridgeError as error:
-            if not _has_lost_one(host, job, error, refresh_host):
+            if not _has_lost_one(host, run, error, refresh_host):
                 raise
             if not may_exchange:
-                job.notes |= storing(lost_card=True)
+                run.notes |= storing(lost_card=True)
                 raise
-    uuid = job.server.uuid
-    logger.warning("Server %s gives up a lost card of host %s", uuid, host.name, extra=log_fields(job.context, uuid))
-    if job.server.task_state is not TaskState.REBOOTING_HARD:
-        power.shut_down(host, job.context, job.server, waits)
-    job.result, job.notes = None, storing(lost_card=True)  # those of a failed step no longer apply
-    job.database.write(lambda conn: lost_cards.start_again(conn, job, host.settings, host.now()))
+    uuid = run.server.uuid
+    logger.warning("Server %s gives up a lost card of host %s", uuid, host.name, extra=log_fields(run.context, uuid))
+    if run.server.task_state is not TaskState.REBOOTING_HARD:
+        power.shut_down(host, run.context, run.server, waits)
+    run.result, run.notes = None, storing(lost_card=True)  # those of a failed step no longer apply
+    run.database.write(lambda conn: lost_cards.start_again(conn, run, host.settings, host.now()))
 
 
-def _has_lost_one(host: AgentHost, job: Job, error: JetbridgeError, refresh_host: RefreshHost) -> bool:
-    if job.current is None or not host.functions_of(job.current):
+def _has_lost_one(host: AgentHost, run: StepRun, error: JetbridgeError, refresh_host: RefreshHost) -> bool:
+    if run.current is None or not host.functions_of(run.current):
         return False
-    if job.details.resumed:  # the inventory is fresh. A missing VF may yet appear, and the resume is then repeated.
-        return holds_one(host, job.server)
+    if run.details.resumed:  # the inventory is fresh. A missing VF may yet appear, and the resume is then repeated.
+        return holds_one(host, run.server)
     if isinstance(error, DeviceIdentityMismatch):
         return True
     with suppress(JetbridgeError):
         refresh_host()
-    return holds_one(host, job.server)
+    return holds_one(host, run.server)
 
 
 def review(host: AgentHost, view: HostView) -> None:

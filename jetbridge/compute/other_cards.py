@@ -24,7 +24,7 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.timeouts import STILL_RUNNING
 from jetbridge.model.workflow import storing
 from jetbridge.pci.start_failures import MAX_ERROR_LENGTH, MAX_EXCHANGES, FailedStart, cards_to_avoid
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 
 logger = logging.getLogger(__name__)
 
@@ -34,20 +34,20 @@ Attempt = Callable[[Claim], None]
 """Does a step's work with the claim. After an exchange, the claim's server has a ``stale_definition``."""
 
 
-def start(host: AgentHost, job: Job, attempt: Attempt) -> Claim:
+def start(host: AgentHost, run: StepRun, attempt: Attempt) -> Claim:
     """Like ``repeat``, for an attempt that starts the guest. Then blame the cards with which it failed."""
-    claim = repeat(host, job, attempt)
-    if failures := _failures_here(host, job):
-        elsewhere = [each for each in job.details.failed_starts if each["host"] != host.name]
-        quarantine.blame(host, claim, failures, lambda conn: job.save(conn, storing(failed_starts=elsewhere)))
+    claim = repeat(host, run, attempt)
+    if failures := _failures_here(host, run):
+        elsewhere = [each for each in run.details.failed_starts if each["host"] != host.name]
+        quarantine.blame(host, claim, failures, lambda conn: run.save(conn, storing(failed_starts=elsewhere)))
     return claim
 
 
-def repeat(host: AgentHost, job: Job, attempt: Attempt) -> Claim:
+def repeat(host: AgentHost, run: StepRun, attempt: Attempt) -> Claim:
     """Run ``attempt`` on the current claim, whose devices are new, until it works. Return the claim as it then is."""
-    claim = job.current
+    claim = run.current
     assert claim is not None
-    card_exchange.undo_unfinished(host, job)
+    card_exchange.undo_unfinished(host, run)
     while True:
         drivers = drivers_with(WithholdsUsedDevices, host.drivers_of(claim))
         unused = [(driver, addresses) for driver in drivers if (addresses := driver.unused(claim))]
@@ -57,8 +57,8 @@ def repeat(host: AgentHost, job: Job, attempt: Attempt) -> Claim:
             if _may_have_started(host, claim, error):
                 raise
             if unused:
-                _mark_unused(host, job, claim, unused)
-            if not isinstance(error, HypervisorError) or not _take_other_cards(host, job, error):
+                _mark_unused(host, run, claim, unused)
+            if not isinstance(error, HypervisorError) or not _take_other_cards(host, run, error):
                 raise
         else:
             return claim
@@ -76,57 +76,57 @@ def _may_have_started(host: AgentHost, claim: Claim, error: JetbridgeError) -> b
 
 
 def _mark_unused(
-    host: AgentHost, job: Job, claim: Claim, unused: Sequence[tuple[WithholdsUsedDevices, Collection[str]]]
+    host: AgentHost, run: StepRun, claim: Claim, unused: Sequence[tuple[WithholdsUsedDevices, Collection[str]]]
 ) -> None:
     def write(tx: HostTransaction) -> None:
         for driver, addresses in unused:
             driver.mark_unused(tx, claim, addresses)
 
-    store.locked(host, job.context, claim.compute_node_id, write)
+    store.locked(host, run.context, claim.compute_node_id, write)
 
 
-def _take_other_cards(host: AgentHost, job: Job, error: HypervisorError) -> bool:
+def _take_other_cards(host: AgentHost, run: StepRun, error: HypervisorError) -> bool:
     """Record the failure, and return whether the claim has got other cards."""
-    claim = store.current_claim(host, job.server.uuid)
+    claim = store.current_claim(host, run.server.uuid)
     try:
-        cards = card_exchange.cards_of(host, job, claim)
+        cards = card_exchange.cards_of(host, run, claim)
         if not cards:
             return False
         failure = _failed_start(host, cards, error.message)
-        job.commit(failed_starts=[*job.details.failed_starts, to_json(failure)])
-        if sum(each["exchanged"] for each in job.details.failed_starts) >= MAX_EXCHANGES:
+        run.commit(failed_starts=[*run.details.failed_starts, to_json(failure)])
+        if sum(each["exchanged"] for each in run.details.failed_starts) >= MAX_EXCHANGES:
             return False
-        failures = _failures_here(host, job)
+        failures = _failures_here(host, run)
         for avoided in cards_to_avoid(failures, quarantine.suspects(host)):
-            if exchanges := card_exchange.plan(host, job, claim, cards, avoided):
+            if exchanges := card_exchange.plan(host, run, claim, cards, avoided):
                 with suppress(Promised):
-                    _exchange(host, job, claim, exchanges, failure)
+                    _exchange(host, run, claim, exchanges, failure)
                     return True
         if not any(each.exchanged for each in failures):
             quarantine.after_only_attempt(host, claim, failure)
     except JetbridgeError as obstacle:
         uuid = claim.server.uuid
-        logger.warning("Server %s cannot try another card: %s", uuid, obstacle, extra=log_fields(job.context, uuid))
+        logger.warning("Server %s cannot try another card: %s", uuid, obstacle, extra=log_fields(run.context, uuid))
     return False
 
 
-def _exchange(host: AgentHost, job: Job, claim: Claim, exchanges: card_exchange.Plan, failure: FailedStart) -> None:
-    uuid, request_id = claim.server.uuid, job.context.request_id
+def _exchange(host: AgentHost, run: StepRun, claim: Claim, exchanges: card_exchange.Plan, failure: FailedStart) -> None:
+    uuid, request_id = claim.server.uuid, run.context.request_id
 
     def note(conn: Connection) -> None:
         text = "The guest failed to start with its device, so another one was tried."
         actions.start_event(conn, uuid, request_id, EVENT, host=host.name, now=host.now())
         actions.finish_events(conn, uuid, request_id, only=EVENT, details=text)
 
-    recorded = [*job.details.failed_starts[:-1], to_json(replace(failure, exchanged=True))]
-    card_exchange.apply(host, job, claim, exchanges, note, storing(failed_starts=recorded))
+    recorded = [*run.details.failed_starts[:-1], to_json(replace(failure, exchanged=True))]
+    card_exchange.apply(host, run, claim, exchanges, note, storing(failed_starts=recorded))
     logger.warning(
         "Server %s failed to start with %s of host %s, and tries another card: %s",
         uuid,
         ", ".join(failure.likely),
         host.name,
         failure.error,
-        extra=log_fields(job.context, uuid),
+        extra=log_fields(run.context, uuid),
     )
 
 
@@ -136,5 +136,5 @@ def _failed_start(host: AgentHost, cards: Sequence[Card], error: str) -> FailedS
     return FailedStart(host.name, providers, tuple(sorted(named or providers)), error[:MAX_ERROR_LENGTH])
 
 
-def _failures_here(host: AgentHost, job: Job) -> list[FailedStart]:
-    return [from_json(FailedStart, each) for each in job.details.failed_starts if each["host"] == host.name]
+def _failures_here(host: AgentHost, run: StepRun) -> list[FailedStart]:
+    return [from_json(FailedStart, each) for each in run.details.failed_starts if each["host"] == host.name]

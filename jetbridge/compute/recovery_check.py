@@ -14,38 +14,38 @@ from jetbridge.model.adoption import left_running
 from jetbridge.model.footprint import reduced, wants_devices
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest.definition import memory_of
 
 
-def require_fit(host: AgentHost, job: Job, guest: DomainInfo) -> None:
+def require_fit(host: AgentHost, run: StepRun, guest: DomainInfo) -> None:
     """Raise ``Conflict`` if the scheduler would refuse the server even after the guest has stopped."""
-    spec = request_specs.from_json(job.details.spec)
-    refusal = _refusal(host, job, spec)
+    spec = request_specs.from_json(run.details.spec)
+    refusal = _refusal(host, run, spec)
     if refusal and wants_devices(spec) and (lost := restored_guests.lost_cards_of(host, [guest]).get(guest.uuid)):
         raise Conflict(left_running(lost))
-    if refusal and spec.force_host in (None, host.name) and _frees_enough(host, job, spec, guest):
-        rest = _beyond_the_guest(spec, has_memory=_frees_enough_memory(host, job, spec, guest))
-        refusal = _refusal(host, job, replace(rest, force_host=host.name))
+    if refusal and spec.force_host in (None, host.name) and _frees_enough(host, run, spec, guest):
+        rest = _beyond_the_guest(spec, has_memory=_frees_enough_memory(host, run, spec, guest))
+        refusal = _refusal(host, run, replace(rest, force_host=host.name))
     if refusal:
         raise Conflict(f"The guest keeps running, because its server would fit on no host. {refusal.rstrip('.')}")
 
 
-def _refusal(host: AgentHost, job: Job, spec: RequestSpec) -> str | None:
+def _refusal(host: AgentHost, run: StepRun, spec: RequestSpec) -> str | None:
     request = {
-        "server_uuid": job.server.uuid,
+        "server_uuid": run.server.uuid,
         "spec": request_specs.to_json(spec),
         "exclude_hosts": [],
         "may_wait": False,
     }
-    refusal: str | None = host.bus.call(job.context, "scheduler", "check_move", request, source=host.source)["refusal"]
+    refusal: str | None = host.bus.call(run.context, "scheduler", "check_move", request, source=host.source)["refusal"]
     return refusal
 
 
-def _frees_enough(host: AgentHost, job: Job, spec: RequestSpec, guest: DomainInfo) -> bool:
+def _frees_enough(host: AgentHost, run: StepRun, spec: RequestSpec, guest: DomainInfo) -> bool:
     """Return whether the server can have the guest's devices, and needs no others."""
-    note = server_notes.from_text(host.connection.disks.facts(str(job.details.disk_folder)).note)
+    note = server_notes.from_text(host.connection.disks.facts(str(run.details.disk_folder)).note)
     if note and request_specs.from_json(note.spec).full_flavor.extra_specs != spec.full_flavor.extra_specs:
         return False
     devices = devices_of(host, [guest]).keys()
@@ -53,17 +53,17 @@ def _frees_enough(host: AgentHost, job: Job, spec: RequestSpec, guest: DomainInf
         return not wants_devices(spec)
     if spec.footprint is not Footprint.FULL:
         return True
-    others = (claim for claim in store.view(host).live.values() if claim.server.uuid != job.server.uuid)
+    others = (claim for claim in store.view(host).live.values() if claim.server.uuid != run.server.uuid)
     return all(devices.isdisjoint(host.functions_of(claim)) for claim in others)
 
 
-def _frees_enough_memory(host: AgentHost, job: Job, spec: RequestSpec, guest: DomainInfo) -> bool:
+def _frees_enough_memory(host: AgentHost, run: StepRun, spec: RequestSpec, guest: DomainInfo) -> bool:
     """Return whether the server needs no more memory than the guest has, and no other server's claim counts on that."""
     own_mb = memory_of(host.connection.domain_xml(guest.name)).size_mb
     if spec.flavor.memory_mb > own_mb or known_guests(host, [guest.uuid]):
         return False
     view = store.view(host)
-    others = (claim for claim in view.live.values() if claim.server.uuid != job.server.uuid)
+    others = (claim for claim in view.live.values() if claim.server.uuid != run.server.uuid)
     offered_mb = view.node.memory_mb - view.node.reserved_memory_mb + own_mb
     return sum(claim.spec.flavor.memory_mb for claim in others) + spec.flavor.memory_mb <= offered_mb
 

@@ -16,7 +16,7 @@ from jetbridge.model.server import Server
 from jetbridge.model.upload import UploadedDisk
 from jetbridge.rpc import payloads, replies
 from jetbridge.rpc.bus import Handler
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 from jetbridge.virt.storage import Progress
 from jetbridge.virt.uploads import folder_of
 
@@ -34,12 +34,12 @@ def handlers(host: AgentHost) -> dict[str, Handler]:
     }
 
 
-def take_disks(host: AgentHost, job: Job, server: Server, progress: Progress) -> None:
+def take_disks(host: AgentHost, run: StepRun, server: Server, progress: Progress) -> None:
     """Give a new guest folder the uploaded disks. They are copied only if another host has received them."""
-    assert job.details.upload is not None
-    key, source_host = job.details.upload["key"], job.details.upload["host"]
+    assert run.details.upload is not None
+    key, source_host = run.details.upload["key"], run.details.upload["host"]
     size_gb = server.flavor.root_gb
-    disks.copy(host, job.context, server, source_host, folder_of(key), server.folder, size_gb, progress, taken_from=key)
+    disks.copy(host, run.context, server, source_host, folder_of(key), server.folder, size_gb, progress, taken_from=key)
 
 
 def tidy(host: AgentHost, ending: int | None = None) -> None:

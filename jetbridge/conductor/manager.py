@@ -35,7 +35,7 @@ from jetbridge.rpc.bus import Bus
 from jetbridge.steps import evictions, notice_events, reservation_notices, waiting, workflows
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer
-from jetbridge.steps.runner import Job, Runner
+from jetbridge.steps.runner import Runner, StepRun
 from jetbridge.volume.service import volumes_for
 from jetbridge.volume.volumes import Volumes
 
@@ -71,7 +71,7 @@ class Conductor:
         hop_kind = HopKind.REST if uses_cinder(self.settings) else HopKind.LIBRARY
         volumes = VolumeSteps(self.volumes, self.later, self.hops, hop_kind, uses_cinder(self.settings))
         build = BuildSteps(self.placement, self.bindings, volumes.create_before_wait)
-        steps: Mapping[str, Callable[[Job], None]] = {
+        steps: Mapping[str, Callable[[StepRun], None]] = {
             "select-host": build.select_host,
             "bind-arqs": build.bind_arqs,
             "abandon": build.abandon,
@@ -99,7 +99,7 @@ class Conductor:
             "create-volumes": volumes.create,
             "connect-volumes": volumes.connect,
             "fetch-volumes": volumes.fetch,
-            "wake-copies": lambda job: wake_copies(job.runner),
+            "wake-copies": lambda run: wake_copies(run.runner),
             "renew-volumes": volumes.renew,
             "release-volume": volumes.release,
             "free-volumes": volumes.reconcile,
@@ -149,19 +149,19 @@ class Conductor:
             operation = self.database.write(partial(workflows.skip_blocked_steps, seen=seen, down_time=down_time))
             self._runner.send(operation.fields.caller, operation)
 
-    def _delete_without_host(self, job: Job) -> None:
+    def _delete_without_host(self, run: StepRun) -> None:
         """Delete a server that has no host, or whose host is down. Such a host removes the guest when it returns."""
-        uuid = job.server.uuid
+        uuid = run.server.uuid
 
         def mark_deleted(conn: Connection) -> None:
-            for node_id in sorted({claim.compute_node_id for claim in job.claims.values()}):
+            for node_id in sorted({claim.compute_node_id for claim in run.claims.values()}):
                 compute_nodes.mark_changed(conn, node_id)
             if servers.soft_delete(conn, uuid):
-                notice_events.server_deleted(conn, job.server, job.context)
+                notice_events.server_deleted(conn, run.server, run.context)
 
-        job.commit(mark_deleted)
-        if job.server.host is None:
-            self.bindings.by(orphans.SOURCE, job.context, uuid).drop(uuid)
-            orphans.delete_allocation(self.database, self.placement, job.context, uuid)
+        run.commit(mark_deleted)
+        if run.server.host is None:
+            self.bindings.by(orphans.SOURCE, run.context, uuid).drop(uuid)
+            orphans.delete_allocation(self.database, self.placement, run.context, uuid)
             orphans.delete_images(self.database, self.snapshots)
         orphans.release_ports(self.database, self.ports)

@@ -75,8 +75,8 @@ class Upgrade:
         path = self._root / RECORD
         record = Record.model_validate_json(path.read_bytes()) if path.exists() else self._new_record()
         running = [unit for unit in self.running_units() if unit != NETWORK_UNIT]  # it guards the running guests
-        jobs = {path.name for path, text in self.units.items() if "\nType=oneshot" in text}  # a timer starts these
-        record.stopped = sorted({*record.stopped, *running} - jobs)
+        one_shots = {path.name for path, text in self.units.items() if "\nType=oneshot" in text}  # a timer starts these
+        record.stopped = sorted({*record.stopped, *running} - one_shots)
         self._save(record)
         if running:
             self._say(f"stopping {', '.join(running)}. {restart_effect(self._root)}")

@@ -274,7 +274,7 @@ class Process:
         self._undo.callback(self._shut_down_pool, self._reporting, "report")
         self._cleaning = ThreadPoolExecutor(self.settings.workers, thread_name_prefix="clean")
         self._stopping = threading.Event()
-        self._undo.callback(self._stop_agents)  # after the long steps, which need libvirt to abort their jobs
+        self._undo.callback(self._stop_agents)  # after the long steps, which need libvirt to abort their backup jobs
         self._undo.callback(self._stop_cleaning)
         self._undo.callback(self._withdraw_services)
         self._undo.callback(self._stopping.set)

@@ -41,7 +41,7 @@ from jetbridge.steps import (
     waiting,
     workflows,
 )
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 
 logger = logging.getLogger(__name__)
 
@@ -134,21 +134,21 @@ def evict_overdue(database: Database, bus: Bus, settings: Settings, source: str,
     stop_warnings.record_due(database, timers, members, now, settings.update_resources_interval)
 
 
-def requeue(quotas: Quotas, settings: Settings, job: Job) -> None:
+def requeue(quotas: Quotas, settings: Settings, run: StepRun) -> None:
     """End a preempted server's release and begin its start in one transaction, so that a crash cannot lose its place.
 
     Once its moves have used up their attempts, it waits for its own host, or it could be copied again and again.
     """
-    context, without_gpus = _context(job.server, Eviction.PREEMPTION), job.details.without_gpus
+    context, without_gpus = _context(run.server, Eviction.PREEMPTION), run.details.without_gpus
 
     def write(conn: Connection) -> Operation | None:
-        job.complete(conn)
-        server = servers.get(conn, job.server.uuid)
+        run.complete(conn)
+        server = servers.get(conn, run.server.uuid)
         if server.is_released:
             server = turn_rules.take(conn, server)
         try:
-            admission.require(conn, SERVICE, server, "requeue", job.runner.service_down_time)
-            stay = job.workflow.copies_disks
+            admission.require(conn, SERVICE, server, "requeue", run.runner.service_down_time)
+            stay = run.workflow.copies_disks
             return turns.begin_start(
                 conn,
                 context,
@@ -162,13 +162,13 @@ def requeue(quotas: Quotas, settings: Settings, job: Job) -> None:
             )
         except (Conflict, OverQuota) as error:
             message = f"Not returned to the queue. {error.message}"
-            actions.set_message(conn, server.uuid, job.context.request_id, message)
+            actions.set_message(conn, server.uuid, run.context.request_id, message)
             durations.end_with_turn(conn, server)
-            notice_events.not_requeued(conn, server, job.context.request_id)
+            notice_events.not_requeued(conn, server, run.context.request_id)
             return None
 
-    if operation := job.database.write(write):
-        job.runner.send(context, operation)
+    if operation := run.database.write(write):
+        run.runner.send(context, operation)
 
 
 def promised_from(conn: Connection, server: Server, now: datetime) -> datetime | None:

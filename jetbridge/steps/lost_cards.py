@@ -23,7 +23,7 @@ from jetbridge.quota import demand
 from jetbridge.reasons import some
 from jetbridge.sentences import Sentence
 from jetbridge.steps import turns
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 
 CODE = "unavailable.lost_card"
 EXCHANGED = "changed.lost_card"
@@ -111,9 +111,9 @@ def _records_of(conn: Connection, fault: Notice) -> Records:
         return {}
 
 
-def start_again(conn: Connection, job: Job, settings: Settings, now: datetime) -> None:
+def start_again(conn: Connection, run: StepRun, settings: Settings, now: datetime) -> None:
     """Continue a start or a reboot as the start of a released server, which first gives everything back."""
-    server, request_id = job.server, job.context.request_id
+    server, request_id = run.server, run.context.request_id
     without_gpus = server.footprint is Footprint.WITHOUT_GPUS
     spec = turns.start_spec(conn, server, settings, without_gpus=without_gpus)
     update = storing(
@@ -122,7 +122,7 @@ def start_again(conn: Connection, job: Job, settings: Settings, now: datetime) -
         start_guest=True,
         without_gpus=without_gpus,
     )
-    job.continue_as(conn, CLAIM_AND_START, update, step="give-back")
+    run.continue_as(conn, CLAIM_AND_START, update, step="give-back")
     # It asks only for what it had, so its quota needs no check. But no colleague may take that quota meanwhile.
     quota_usage.reserve(conn, server, request_id, demand.of_server(spec, quota_usage.device_kinds(conn)))
     said = Sentence.of(EXCHANGED, at=now)

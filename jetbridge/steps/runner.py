@@ -59,12 +59,12 @@ class _Commit(Protocol[_Fields]):
 
 
 def _with_keywords_of(constructor: Callable[_Fields, Details]) -> Callable[[Callable[..., None]], _Commit[_Fields]]:
-    """Have mypy check the keywords of ``Job.commit`` as it checks those of ``storing``. The method stays as it is."""
+    """Have mypy check the keywords of ``StepRun.commit`` as it checks those of ``storing``. The method is unchanged."""
     return lambda method: method
 
 
 @dataclass
-class Job:
+class StepRun:
     """One run of a step. ``subject`` (the server) and ``claims`` are as they were when it began. A drain has neither."""
 
     runner: Runner
@@ -80,7 +80,7 @@ class Job:
     notes: Update = UNCHANGED
     """Changes to the details that are stored when the step ends, even if it fails. Add to them with ``|=``."""
     current_part: str | None = None
-    completed: Job | Operation | None = None
+    completed: StepRun | Operation | None = None
 
     def __str__(self) -> str:
         target = f"server {self.subject.uuid}" if self.subject else f"host {self.details.source_host}"
@@ -183,10 +183,10 @@ class Job:
 
 if TYPE_CHECKING:
 
-    def _mistakes(job: Job) -> None:
+    def _mistakes(run: StepRun) -> None:
         """mypy reports an unused ``ignore`` here if it no longer finds one of these mistakes."""
-        job.commit(layuot="")  # type: ignore[call-arg]
-        job.commit(layout=1)  # type: ignore[arg-type]
+        run.commit(layuot="")  # type: ignore[call-arg]
+        run.commit(layout=1)  # type: ignore[arg-type]
         storing(layuot="")  # type: ignore[call-arg]
         storing(layout=1)  # type: ignore[arg-type]
 
@@ -205,7 +205,7 @@ class Runner:
     bus: Bus
     host: str | None
     owner: str
-    steps: Mapping[str, Callable[[Job], None]]
+    steps: Mapping[str, Callable[[StepRun], None]]
     locks: ServerLocks
     service_down_time: int
     observe: Observer
@@ -243,16 +243,16 @@ class Runner:
     def advance(
         self,
         conn: Connection,
-        job: Job,
+        run: StepRun,
         server: Server | None,
         stored: Operation,
         name: str | None,
         cause: Exception | None = None,
-    ) -> Job | Operation:
-        """Go to the named step. If it runs here, take it in the same transaction and return its job."""
-        details = stored.updated(job.notes).fields
+    ) -> StepRun | Operation:
+        """Go to the named step. If it runs here, take it in the same transaction and return its run."""
+        details = stored.updated(run.notes).fields
         if cause is not None:
-            part = job.current_part
+            part = run.current_part
             if part is None and WORKFLOWS[stored.kind].long:
                 part = stored.step
             error = f"{error_text(cause)} (step {part})" if part else error_text(cause)
@@ -260,14 +260,14 @@ class Runner:
                 details.error_host = self.host
             details.error = ". Then: ".join(filter(None, (details.error, error)))
             details.error_code = details.error_code or type(cause).__name__
-        advanced = workflows.at_step(conn, server, stored, details, name, job.result)
+        advanced = workflows.at_step(conn, server, stored, details, name, run.result)
         if self.stopping():  # its hosts count as down, but only until the process is back
             return operations.save(conn, advanced)
         advanced = workflows.after_fallbacks(
             conn, server, replace(advanced, heartbeat=utcnow()), self.service_down_time
         )
         if self._runs_here(advanced) and advanced.step != stored.step:
-            return self._mark_running(conn, job.context, server, advanced)
+            return self._mark_running(conn, run.context, server, advanced)
         return operations.save(conn, advanced)
 
     def _runs_here(self, operation: Operation) -> bool:
@@ -276,7 +276,7 @@ class Runner:
 
     def _mark_running(
         self, conn: Connection, context: RequestContext | None, server: Server | None, operation: Operation
-    ) -> Job:
+    ) -> StepRun:
         resumed, details = operation.state == "running", operation.fields
         operation = operations.save(conn, replace(operation, state="running", owner=self.owner))
         if context is None or context.request_id != details.request_id:
@@ -284,10 +284,12 @@ class Runner:
         server_claims: Collection[Claim] = ()
         if server and (server.launched_at or server.host):  # a new server has none, which saves the query
             server_claims = claims.of_server(conn, server)
-        return Job(self, context, operation, details, server, {claim.uuid: claim for claim in server_claims}, resumed)
+        return StepRun(
+            self, context, operation, details, server, {claim.uuid: claim for claim in server_claims}, resumed
+        )
 
     def _run(self, context: RequestContext | None, uuid: str, operation_id: int, dead_owners: Collection[str]) -> None:
-        def take(conn: Connection) -> Job | None:
+        def take(conn: Connection) -> StepRun | None:
             server, operation = workflows.lock(conn, uuid, operation_id)
             # This thread holds the lock, so no other thread of this process runs the step.
             timed_out = operation.heartbeat < utcnow() - timedelta(seconds=self.service_down_time)
@@ -298,39 +300,39 @@ class Runner:
                 return None  # its message may still arrive, and only that has the user's token
             return self._mark_running(conn, context, server, operation)
 
-        job = None if self.stopping() else self.database.write(take)
-        while job is not None:
-            outcome = self._run_step(job)
-            operation = outcome.operation if isinstance(outcome, Job) else outcome
-            advanced = (operation.step, operation.host) != (job.operation.step, job.operation.host)
+        run = None if self.stopping() else self.database.write(take)
+        while run is not None:
+            outcome = self._run_step(run)
+            operation = outcome.operation if isinstance(outcome, StepRun) else outcome
+            advanced = (operation.step, operation.host) != (run.operation.step, run.operation.host)
             if advanced and operation.state in IN_PROGRESS:
                 self.observe(str(operation.step), Moment.BEFORE_RECORD)
             if operation.state in ("done", "failed"):
-                fields = {"request_id": job.context.request_id, "server": uuid}
-                logger.info("The %s has ended: %s", job, operation.state, extra=fields)
+                fields = {"request_id": run.context.request_id, "server": uuid}
+                logger.info("The %s has ended: %s", run, operation.state, extra=fields)
             if advanced and isinstance(outcome, Operation):
-                self.send(job.context, outcome)
-            if job.details.parent and operation.state not in IN_PROGRESS:
+                self.send(run.context, outcome)
+            if run.details.parent and operation.state not in IN_PROGRESS:
                 with self.database.read() as conn:
-                    parent = operations.get(conn, job.details.parent)
-                self.send(job.context, parent)
-            job = outcome if isinstance(outcome, Job) else None
+                    parent = operations.get(conn, run.details.parent)
+                self.send(run.context, parent)
+            run = outcome if isinstance(outcome, StepRun) else None
 
-    def _run_step(self, job: Job) -> Job | Operation:
-        operation, name, step = job.operation, str(job.operation.step), workflows.step_of(job.operation)
-        fields = {"request_id": job.context.request_id, "server": operation.instance_uuid}
-        step_label = f"Step {name} of the {job} on {self.host or 'the conductor'}"
-        logger.info("%s %s", step_label, "resumes after an interruption" if job.resumed else "starts", extra=fields)
+    def _run_step(self, run: StepRun) -> StepRun | Operation:
+        operation, name, step = run.operation, str(run.operation.step), workflows.step_of(run.operation)
+        fields = {"request_id": run.context.request_id, "server": operation.instance_uuid}
+        step_label = f"Step {name} of the {run} on {self.host or 'the conductor'}"
+        logger.info("%s %s", step_label, "resumes after an interruption" if run.resumed else "starts", extra=fields)
         next_step, cause = step.then, None
         try:
-            if is_deleting(job.subject) and not step.always:
+            if is_deleting(run.subject) and not step.always:
                 raise Interrupted
             self.observe(name, Moment.RECORDED)
-            self.steps[name](job)
-            if job.current_part is None:
+            self.steps[name](run)
+            if run.current_part is None:
                 self.observe(name, Moment.CHANGED)
-            if job.completed is not None:
-                return job.completed
+            if run.completed is not None:
+                return run.completed
         except Interrupted:
             self.check_link()
             if self.stopping():
@@ -354,10 +356,10 @@ class Runner:
             if next_step != name and name not in CLEANUP:
                 cause = error
 
-        def advance(conn: Connection) -> Job | Operation:
+        def advance(conn: Connection) -> StepRun | Operation:
             server, stored = workflows.lock(conn, operation.instance_uuid, operation.id)
-            if job.owns(stored):
-                return self.advance(conn, job, server, stored, next_step, cause)
-            return job.completed if isinstance(job.completed, Job) and job.completed.owns(stored) else stored
+            if run.owns(stored):
+                return self.advance(conn, run, server, stored, next_step, cause)
+            return run.completed if isinstance(run.completed, StepRun) and run.completed.owns(stored) else stored
 
         return self.database.write(advance)

@@ -15,7 +15,7 @@ from jetbridge.model.turn_rules import with_values
 from jetbridge.model.waiting import WAIT_KEY, requested_wait, wait_seconds
 from jetbridge.model.workflow import WAIT, WAIT_EVENT, Update, storing
 from jetbridge.steps import workflows
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 
 logger = logging.getLogger(__name__)
 
@@ -38,35 +38,35 @@ def with_present_key(conn: Connection, flavor: Flavor) -> Flavor:
     return with_values(flavor, {"wait": present.extra_specs.get(WAIT_KEY)})
 
 
-def must_wait(job: Job, error: JetbridgeError) -> bool:
+def must_wait(run: StepRun, error: JetbridgeError) -> bool:
     """Return whether the scheduler's error leaves the request in the queue. A scheduler outage keeps it queued too."""
-    return isinstance(error, WaitsForDevices) or (job.details.waited and isinstance(error, ServiceUnavailable))
+    return isinstance(error, WaitsForDevices) or (run.details.waited and isinstance(error, ServiceUnavailable))
 
 
-def enter_queue(job: Job, update: Update) -> None:
+def enter_queue(run: StepRun, update: Update) -> None:
     """End a scheduling step whose request the scheduler has put into the queue."""
-    uuid, request_id = job.server.uuid, job.context.request_id
+    uuid, request_id = run.server.uuid, run.context.request_id
 
     def write(conn: Connection) -> None:
-        if not job.details.waited:
+        if not run.details.waited:
             actions.start_event(conn, uuid, request_id, WAIT_EVENT)
         # The user's token would not outlive the wait, so the later steps run as the service user.
         cleared = storing(target_host=None, error=None, error_code=None, has_token=False)
-        job.complete(conn, cleared | update | storing(waited=True), following=WAIT)
+        run.complete(conn, cleared | update | storing(waited=True), following=WAIT)
 
-    job.database.write(write)
-    if not job.details.waited:
-        logger.info("The %s waits for devices", job, extra={"request_id": request_id, "server": uuid})
+    run.database.write(write)
+    if not run.details.waited:
+        logger.info("The %s waits for devices", run, extra={"request_id": request_id, "server": uuid})
         try:
-            job.runner.bus.cast(job.context, "scheduler", "serve_queue", {}, source="conductor")
+            run.runner.bus.cast(run.context, "scheduler", "serve_queue", {}, source="conductor")
         except JetbridgeError as error:
             logger.warning("Could not wake the scheduler; its periodic pass will serve the queue: %s", error)
 
 
-def scheduled(conn: Connection, job: Job) -> None:
+def scheduled(conn: Connection, run: StepRun) -> None:
     """Record the end of the wait, if there was one."""
-    if job.details.waited:
-        actions.finish_events(conn, job.server.uuid, job.context.request_id, only=WAIT_EVENT)
+    if run.details.waited:
+        actions.finish_events(conn, run.server.uuid, run.context.request_id, only=WAIT_EVENT)
 
 
 def resume(conn: Connection, server_uuid: str, operation_id: int) -> Operation | None:

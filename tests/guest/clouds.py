@@ -66,5 +66,5 @@ class KillableRealCloud(KillableCloud):
         return guest
 
 
-def has_job(guest):
+def has_libvirt_job(guest):
     return "None" not in guest.cloud.host.run(f"virsh domjobinfo {guest.id}")

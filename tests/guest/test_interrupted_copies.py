@@ -10,7 +10,7 @@ import libvirt
 import pytest
 
 from lab.private_host import private_host
-from tests.guest.clouds import KillableRealCloud, has_job
+from tests.guest.clouds import KillableRealCloud, has_libvirt_job
 from tests.kill.results import check_results
 from tests.system.moves import post
 
@@ -65,7 +65,7 @@ def slow_backup(guest):
 
 
 def assert_succeeded(guest):
-    assert (guest.wait_stable(), guest.message, has_job(guest)) == ("ACTIVE", "", False)
+    assert (guest.wait_stable(), guest.message, has_libvirt_job(guest)) == ("ACTIVE", "", False)
     assert not list(guest.disk.parent.glob(".staging-*"))
     check_results(guest.cloud)
 
@@ -80,7 +80,7 @@ def test_an_interrupted_snapshot_completes_and_the_next_one_works(cloud, guest, 
         cloud.host.run(f"timeout 120 sh -c 'until virsh domjobinfo {guest.id} | grep -q None; do sleep 0.1; done'")
     else:
         cloud.kill()
-        assert has_job(guest)
+        assert has_libvirt_job(guest)
     if how == "killed-and-file-deleted":  # as earlier releases left it
         shutil.rmtree(staging)
     cloud.start()
@@ -98,7 +98,7 @@ def test_a_killed_export_fails_and_its_job_is_aborted(cloud, guest):
     cloud.start()
     assert guest.wait_stable() == "ACTIVE"
     assert "interrupted the export" in guest.message
-    cloud.until(lambda: not has_job(guest), "the job has ended")
+    cloud.until(lambda: not has_libvirt_job(guest), "the backup job has ended")
     assert not list(guest.disk.parent.glob(".staging-*"))
 
 
@@ -113,7 +113,7 @@ def test_the_job_of_another_program_is_named_and_left_alone(cloud, guest):
     assert guest.wait_stable() == "ACTIVE"
     assert f"another program's backup job that writes to {scratch}" in guest.message
     check_results(cloud)
-    assert has_job(guest)
+    assert has_libvirt_job(guest)
     host.run(f"virsh domjobabort {guest.id}")
 
 

@@ -14,7 +14,7 @@ from jetbridge.model.space import MIB
 from jetbridge.virt.xml import parse_xml
 from lab.private_host import private_host
 from lab.small_linux import COMMAND_LINE, small_linux
-from tests.guest.clouds import KillableRealCloud, has_job
+from tests.guest.clouds import KillableRealCloud, has_libvirt_job
 from tests.guest.two_hosts import upload
 from tests.system.moves import Guest
 from tests.system.transfers import J, condition_of, leftovers, restore_as_new
@@ -60,7 +60,7 @@ def known_data(cloud, guest):
     write(guest, 1)
     yield
     cloud.until(lambda: not leftovers(cloud.state), "no scratch file is left", lambda: leftovers(cloud.state))
-    assert not has_job(guest)
+    assert not has_libvirt_job(guest)
     assert "cannot stream" not in cloud.log()
 
 
@@ -134,7 +134,7 @@ def test_a_kill_leaves_a_job_that_the_next_start_ends(cloud, guest):
     with download(guest):
         cloud.kill()
     write(guest, 2)
-    assert has_job(guest)
+    assert has_libvirt_job(guest)
     cloud.start()
     assert guest.wait_stable() == "ACTIVE"
     assert_holds(volume_file(cloud, guest.volume), 2)
@@ -144,7 +144,7 @@ def test_a_stop_of_the_service_ends_the_job(cloud, guest):
     with download(guest):
         cloud.stop()
     try:
-        assert not has_job(guest)
+        assert not has_libvirt_job(guest)
     finally:
         cloud.start()
 
@@ -158,7 +158,7 @@ def test_a_restart_of_libvirt_does_not_disturb_the_download(cloud, guest):
 
 def test_a_pause_goes_with_a_backup_and_an_extension_ends_it(cloud, guest):
     with download(guest) as response:
-        assert [guest.do("pause"), guest.do("unpause"), has_job(guest)] == ["PAUSED", "ACTIVE", True]
+        assert [guest.do("pause"), guest.do("unpause"), has_libvirt_job(guest)] == ["PAUSED", "ACTIVE", True]
         headers = {"OpenStack-API-Version": "volume 3.42"}
         cloud.client.post(f"{guest.volume.url}/action", json={"os-extend": {"new_size": 2}}, headers=headers)
         cloud.until(lambda: volume_file(cloud, guest.volume).stat().st_size == 2048 * MIB, "the volume has grown")
@@ -247,5 +247,5 @@ def test_a_guest_that_an_unwatched_job_has_paused_resumes_without_an_error(cloud
         cloud.start()
         cloud.until(lambda: writes() > before + 2, "the guest writes again", back_off=True)
     assert b"write failed" not in console.read_bytes()
-    assert not has_job(writer)
+    assert not has_libvirt_job(writer)
     assert cloud.wait(writer.id, "ACTIVE")

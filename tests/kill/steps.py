@@ -1,4 +1,4 @@
-"""Kill points for build, delete, attach and detach. A part is a named section of a step (``Job.part``)."""
+"""Kill points for build, delete, attach and detach. A part is a named section of a step (``StepRun.part``)."""
 
 from __future__ import annotations
 

@@ -39,10 +39,10 @@ def lossy_cloud(tmp_path, monkeypatch):
     """Yield a cloud that cuts the link after the host has run a step's call, and before the step gets the reply."""
     run_step, call, this_thread = Runner._run_step, Link.call, threading.local()
 
-    def run_and_record_step(runner, job):
-        this_thread.step = job.operation.step
+    def run_and_record_step(runner, run):
+        this_thread.step = run.operation.step
         try:
-            return run_step(runner, job)
+            return run_step(runner, run)
         finally:
             this_thread.step = None
 

@@ -15,49 +15,49 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError, PlacementUnavailable
 from jetbridge.model.claim import Claim
 from jetbridge.steps import notice_events
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 
 logger = logging.getLogger(__name__)
 
 
-def delete(host: AgentHost, job: Job, waits: StopWaits, report: Callable[[], None]) -> None:
+def delete(host: AgentHost, run: StepRun, waits: StopWaits, report: Callable[[], None]) -> None:
     """Remove the guest, then free its resources. ``report`` updates the host's providers in Placement."""
-    context, server, claim = job.context, job.server, job.current
+    context, server, claim = run.context, run.server, run.current
     with waits.ignoring(server.domain_name):
-        with job.part("stop"):
+        with run.part("stop"):
             ownership.destroy_domain(host, context, server.uuid)
-        with job.part("undefine"):
+        with run.part("undefine"):
             ownership.undefine_domain(host, context, server.uuid)
-        with job.part("files"):
+        with run.part("files"):
             ownership.remove_files(host, context, server)
     if claim is not None:
-        _free_devices(host, job, claim, report)
-    with job.part("deallocate"):
-        deallocated = _deallocate(host, job)
+        _free_devices(host, run, claim, report)
+    with run.part("deallocate"):
+        deallocated = _deallocate(host, run)
 
     def mark_deleted(conn: Connection) -> None:
         if servers.soft_delete(conn, server.uuid, nics=bool(server.networks), job=server.job is not None):
             notice_events.server_deleted(conn, server, context)
         if deallocated:
             consumers.forget_unless_building(conn, server.uuid)
-        job.complete(conn)
+        run.complete(conn)
 
-    with job.part("mark-deleted"):
+    with run.part("mark-deleted"):
         if claim is None:
             host.database.write(mark_deleted)
         else:
             claims.release(host, context, claim, mark_deleted)
-    for other in sorted({each.host for each in job.claims.values() if each is not claim}):
+    for other in sorted({each.host for each in run.claims.values() if each is not claim}):
         with suppress(JetbridgeError):  # that host's next periodic pass also removes the claim
             host.bus.cast(context, "compute", "update_resources", {}, source=host.source, server=other)
 
 
-def _free_devices(host: AgentHost, job: Job, claim: Claim, report: Callable[[], None]) -> None:
+def _free_devices(host: AgentHost, run: StepRun, claim: Claim, report: Callable[[], None]) -> None:
     """Free the devices before the server is deleted, so that a new server can use them immediately afterwards."""
     drivers = host.drivers_of(claim)
     for driver in (each for each in reversed(drivers) if each.step):
-        with job.part(str(driver.step)):
-            driver.teardown(job.context, claim)
+        with run.part(str(driver.step)):
+            driver.teardown(run.context, claim)
     early = [driver for driver in drivers if driver.releases_early()]
 
     def release(tx: HostTransaction) -> bool:
@@ -67,28 +67,28 @@ def _free_devices(host: AgentHost, job: Job, claim: Claim, report: Callable[[], 
 
     if not early:
         return
-    with job.part("devices"):
-        if store.locked(host, job.context, claim.compute_node_id, release):
+    with run.part("devices"):
+        if store.locked(host, run.context, claim.compute_node_id, release):
             try:
                 report()
             except JetbridgeError as error:
-                _warn(job, "update Placement after freeing the devices", error)
+                _warn(run, "update Placement after freeing the devices", error)
 
 
-def _deallocate(host: AgentHost, job: Job) -> bool:
+def _deallocate(host: AgentHost, run: StepRun) -> bool:
     """Delete the allocation, and return whether that succeeded. If not, the conductor deletes it later."""
     if host.placement is None:
         return False
     try:
-        host.placement.by(host.source, job.context, job.server.uuid).delete_allocations(job.server.uuid)
+        host.placement.by(host.source, run.context, run.server.uuid).delete_allocations(run.server.uuid)
     except PlacementUnavailable as error:
-        _warn(job, "delete the allocation", error)
+        _warn(run, "delete the allocation", error)
         return False
     return True
 
 
-def _warn(job: Job, action: str, error: JetbridgeError) -> None:
-    uuid = job.server.uuid
+def _warn(run: StepRun, action: str, error: JetbridgeError) -> None:
+    uuid = run.server.uuid
     logger.warning(
-        "Could not %s of server %s; will retry: %s", action, uuid, error, extra=log_fields(job.context, uuid)
+        "Could not %s of server %s; will retry: %s", action, uuid, error, extra=log_fields(run.context, uuid)
     )

@@ -26,26 +26,26 @@ from jetbridge.model.workflow.details import ExportState
 from jetbridge.rpc import payloads, replies
 from jetbridge.steps import export_manifest
 from jetbridge.steps.admission import overdue
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 from jetbridge.virt.exports import ExportRequest, VolumeSource
 from jetbridge.virt.guest import cds
 from jetbridge.virt.storage import GuestFiles
 from jetbridge.virt.xml import parse_xml
 
 
-def send(host: AgentHost, job: Job) -> None:
+def send(host: AgentHost, run: StepRun) -> None:
     """Offer the archive for download.
 
     A stopped guest's own disks are sent, so the step lasts until the download ends. A running guest's are copied first,
     and the step ends before the download.
     """
-    server, exports, key = job.server, host.connection.exports, job.details.uuid
+    server, exports, key = run.server, host.connection.exports, run.details.uuid
     ownership.require_folder(host, server)
     host.connection.disks.clear_staging(server.folder)
-    if job.resumed:
+    if run.resumed:
         raise Conflict("A restart of the host's agent interrupted the export. Export the server again")
     firmware.back_up(host, server.uuid)
-    request, record_progress = request_for(host, job.source, job.details.export), guest.progress_of(host, job)
+    request, record_progress = request_for(host, run.source, run.details.export), guest.progress_of(host, run)
 
     def progress(percent: int) -> None:
         record_progress(percent)
@@ -57,18 +57,18 @@ def send(host: AgentHost, job: Job) -> None:
     needed = exports.staged_bytes(request)
     with (
         space.copying(host, "copying the disks for an export", needed) if needed else nullcontext(),
-        host.hypervisor_span(job.context, "export_guest", server.uuid),
+        host.hypervisor_span(run.context, "export_guest", server.uuid),
     ):
         size = exports.offer(key, request, progress)
     with ExitStack() as undo:
         undo.callback(exports.withdraw, key)
         record_progress(0)  # raises if the process is stopping, because the offer ends with it
-        offered: ExportState = {**job.details.export, "size": size, "left_out": list(request.manifest.left_out)}
+        offered: ExportState = {**run.details.export, "size": size, "left_out": list(request.manifest.left_out)}
         if request.domain is None:
-            job.commit(export=offered)
+            run.commit(export=offered)
             exports.wait(key, progress)
         else:  # a later step could run after a restart, and would report success for an archive that is gone
-            host.database.write(partial(job.complete, following=END, update=storing(export=offered)))
+            host.database.write(partial(run.complete, following=END, update=storing(export=offered)))
             undo.pop_all()
 
 
@@ -78,18 +78,18 @@ def open_export(host: AgentHost, context: RequestContext, payload: payloads.Open
     return {"address": address, "port": port, "secret": secret}
 
 
-def restore(host: AgentHost, job: Job, server: Server) -> None:
+def restore(host: AgentHost, run: StepRun, server: Server) -> None:
     """Give a new guest the imported disks and firmware state, if it has any."""
-    if (images := job.details.imported) is None:
+    if (images := run.details.imported) is None:
         return
     flavor = server.flavor
     sizes: dict[Literal["root", "ephemeral"], int] = {"root": flavor.root_disk_gb, "ephemeral": flavor.ephemeral_gb}
     for role, size_gb in sizes.items():
         if role in images:
-            image = host.image_files.fetch(job.context, images[role])
+            image = host.image_files.fetch(run.context, images[role])
             with (
                 space.copying(host, f"importing the {role} disk", image.size),
-                host.hypervisor_span(job.context, "import_disk", server.uuid, image=images[role]),
+                host.hypervisor_span(run.context, "import_disk", server.uuid, image=images[role]),
             ):
                 host.connection.exports.restore(server.folder, role, image, size_gb)
     with host.database.read() as conn:

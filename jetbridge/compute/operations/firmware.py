@@ -12,14 +12,14 @@ from jetbridge.errors import Conflict
 from jetbridge.model.firmware import NAMES, Firmware, boot_problem, with_firmware
 from jetbridge.model.server import Server
 from jetbridge.steps.firmware import record_change
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 from jetbridge.virt.storage import NVRAM
 
 
-def change(host: AgentHost, job: Job) -> None:
+def change(host: AgentHost, run: StepRun) -> None:
     """Check the host and the disk, and then record the firmware and the hardware version."""
-    server, claim = job.server, store.current_claim(host, job.server.uuid)
-    wanted, version = job.details.changes["firmware"], job.details.changes["hardware_version"]
+    server, claim = run.server, store.current_claim(host, run.server.uuid)
+    wanted, version = run.details.changes["firmware"], run.details.changes["hardware_version"]
     ownership.require_folder(host, server)
     if problem := _problem(host, server, wanted):
         raise Conflict(f"Server {server.uuid} was not changed to {NAMES[wanted]}: {problem}.")
@@ -30,7 +30,7 @@ def change(host: AgentHost, job: Job) -> None:
     def record(conn: Connection) -> None:
         servers.update(conn, server.uuid, hardware_version=version)
         record_change(conn, server, wanted)
-        job.complete(conn)
+        run.complete(conn)
 
     host.database.write(record)
 

@@ -46,7 +46,7 @@ from jetbridge.network.nics import NicRequest, check_mac, choose, nic_of, reques
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.flavor import flavor_policy
 from jetbridge.pci.port import ACCELERATOR_VNICS, VnicType
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 from jetbridge.virt.guest import attached_xml
 from jetbridge.virt.guest.nics import element_xml, tuned_element
 
@@ -126,16 +126,16 @@ def _save_requests(conn: Connection, spec: RequestSpec) -> None:
     servers.set_pci_requests(conn, spec.instance_uuid, spec.pci_requests)
 
 
-def claim_port(host: AgentHost, job: Job) -> None:
+def claim_port(host: AgentHost, run: StepRun) -> None:
     """Add the NIC's row, and claim its device if it needs one. Without a port or network, use the only network."""
-    _require_original_request(job)
-    server, nic_details, claim = job.server, job.details.nic, store.current_claim(host, job.server.uuid)
+    _require_original_request(run)
+    server, nic_details, claim = run.server, run.details.nic, store.current_claim(host, run.server.uuid)
     states.ATTACH.check(replace(server, task_state=None))  # a task that came later waits for this operation
     requested = NicRequest(
         nic_details["network_id"], nic_details["port_id"], nic_details["tag"], tuple(nic_details["fixed_ips"])
     )
     (chosen,) = choose(
-        host.ports, job.context, [requested] if nic_details["network_id"] or nic_details["port_id"] else "auto"
+        host.ports, run.context, [requested] if nic_details["network_id"] or nic_details["port_id"] else "auto"
     )
     if chosen.vnic_type is VnicType.VIRTIO_FORWARDER:
         raise AttachInterfaceNotSupported(
@@ -155,67 +155,67 @@ def claim_port(host: AgentHost, job: Job) -> None:
         (row,) = interfaces.add(tx.conn, server.uuid, [nic], now=host.now())
         if request is not None:
             assignment.claim_one_more(host, tx, claim, request)
-        job.complete(
+        run.complete(
             tx.conn, storing(nic={"id": row.id, "pci_requests": requests_to_text([request] if request else [])})
         )
 
     with _as_attach_error(server):
-        store.taking_devices(host, job.context, job.operation.kind, claim, write)
+        store.taking_devices(host, run.context, run.operation.kind, claim, write)
 
 
-def plug(host: AgentHost, job: Job) -> None:
+def plug(host: AgentHost, run: StepRun) -> None:
     """Bind the port, give the NIC to the guest, and add it to the server's request."""
-    _require_original_request(job)
-    server, claim, requests = job.server, job.current, requests_from_text(job.details.nic["pci_requests"])
+    _require_original_request(run)
+    server, claim, requests = run.server, run.current, requests_from_text(run.details.nic["pci_requests"])
     assert claim is not None
     with host.database.read() as conn:
-        (nic,) = (each for each in interfaces.of_server(conn, server.uuid) if each.id == job.details.nic["id"])
-    work = NicContext(host, job.context, server, replace(nic, claim_uuid=claim.uuid))
+        (nic,) = (each for each in interfaces.of_server(conn, server.uuid) if each.id == run.details.nic["id"])
+    work = NicContext(host, run.context, server, replace(nic, claim_uuid=claim.uuid))
 
     def keep(tx: HostTransaction) -> None:
         if requests:
             assignment.allocate(host, tx, claim)
             _save_requests(tx.conn, replace(claim.spec, pci_requests=(*claim.spec.pci_requests, *requests)))
         interfaces.update(tx.conn, nic.id, task=None, now=host.now())
-        job.complete(tx.conn)
+        run.complete(tx.conn)
 
     with _as_attach_error(server):
-        with job.part("ports"):
+        with run.part("ports"):
             if (device := _device(work)) is not None:
                 require_unused(host, [device.address], "attach_device")
             function = binding.function_of(host, work.nic, device) if device else None
-            bound = binding.bind_port(host, job.context, server, work.nic, function)
+            bound = binding.bind_port(host, run.context, server, work.nic, function)
             binding.enforce_rules(host, [work.nic])
-        with job.part("plug"):
+        with run.part("plug"):
             name, settings = (
                 ownership.own_domain(host, server),
                 stored_settings(server.flavor, claim.spec.image_properties),
             )
             xml = element_xml(tuned_element(bound, settings, server.flavor.vcpus))
-            attach_device(host, job.context, server, name, xml, what="another NIC")
-        with job.part("record-attached"):
-            store.locked(host, job.context, work.node_id, keep)
+            attach_device(host, run.context, server, name, xml, what="another NIC")
+        with run.part("record-attached"):
+            store.locked(host, run.context, work.node_id, keep)
 
 
-def unplug(host: AgentHost, job: Job) -> None:
+def unplug(host: AgentHost, run: StepRun) -> None:
     """Mark the NIC and remove it from the guest. If the guest does not release it, it stays attached."""
-    server, port_id = job.server, job.details.nic["port_id"]
+    server, port_id = run.server, run.details.nic["port_id"]
     states.DETACH.check(replace(server, task_state=None))
     nic = next((each for each in server.networks if each.port_id == port_id), None)
-    if job.resumed and nic is None:
+    if run.resumed and nic is None:
         return
-    if nic is None or (nic.task is not None and not job.resumed):
+    if nic is None or (nic.task is not None and not run.resumed):
         raise NotFound(f"Port {port_id} is not a port of server {server.uuid}.")
-    job.commit(lambda conn: interfaces.update(conn, nic.id, task="detach", now=host.now()))
+    run.commit(lambda conn: interfaces.update(conn, nic.id, task="detach", now=host.now()))
     try:
-        _unplug(NicContext(host, job.context, server, nic))
+        _unplug(NicContext(host, run.context, server, nic))
     except JetbridgeError:
         host.database.write(lambda conn: interfaces.update(conn, nic.id, task=None, now=host.now()))
         raise
 
 
-def free_ports(host: AgentHost, job: Job) -> None:
-    _remove_marked_nics_of(host, job.context, job.server)
+def free_ports(host: AgentHost, run: StepRun) -> None:
+    _remove_marked_nics_of(host, run.context, run.server)
 
 
 def remove_marked_nics(host: AgentHost, view: HostView) -> bool:
@@ -250,10 +250,10 @@ def _remove_marked_nics_of(host: AgentHost, context: RequestContext | None, serv
     return bool(marked)
 
 
-def _require_original_request(job: Job) -> None:
+def _require_original_request(run: StepRun) -> None:
     """Refuse to resume an interrupted attach. The caller may have retried, and permission checks need its token."""
-    if job.resumed or (job.details.has_token and not job.context.token):
-        raise InterfaceAttachFailed(server=job.server.uuid, reason="the request was interrupted. Retry it.")
+    if run.resumed or (run.details.has_token and not run.context.token):
+        raise InterfaceAttachFailed(server=run.server.uuid, reason="the request was interrupted. Retry it.")
 
 
 @contextmanager

@@ -23,63 +23,63 @@ from jetbridge.model.host_platform import platform_of
 from jetbridge.model.verdict import Selection
 from jetbridge.model.workflow import storing
 from jetbridge.model.workflow.released import DEFINE_GUEST
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 
 
-def reserve(host: AgentHost, job: Job) -> None:
+def reserve(host: AgentHost, run: StepRun) -> None:
     """Claim the destination host's resources for the server."""
-    details, uuid = job.details, str(job.details.target)
-    if uuid in job.claims:
+    details, uuid = run.details, str(run.details.target)
+    if uuid in run.claims:
         return
     spec = request_specs.from_json(details.spec)
     selection = replace(Selection.from_message(details.selection), allocation=details.allocations[uuid])
-    server = replace(job.server, flavor=spec.full_flavor, folder_name=guest.new_folder(job.server, uuid))
+    server = replace(run.server, flavor=spec.full_flavor, folder_name=guest.new_folder(run.server, uuid))
     wanted = Claim(uuid, server, Role.INCOMING, host.name, selection.compute_node_id, spec)
     try:
-        guest.clean(host, job)  # an earlier move may have left a released claim on this host
-        if job.server.host != host.name and host.connection.domain_by_uuid(server.uuid) is not None:
+        guest.clean(host, run)  # an earlier move may have left a released claim on this host
+        if run.server.host != host.name and host.connection.domain_by_uuid(server.uuid) is not None:
             if not known_guests(host, [server.uuid]):
                 raise Conflict(
                     f"Host {host.name} has a guest of this server that is newer than the database. Run `jetbridge audit`"
                 )
-            ownership.destroy_domain(host, job.context, server.uuid)
-        if job.workflow.copies_disks:
-            disks.require_space_for_copy(host, job.context, job.server, may_link=not job.workflow.is_migration)
-        claims.reserve(host, job.context, wanted, selection, partial(_record_claim, host, job))
+            ownership.destroy_domain(host, run.context, server.uuid)
+        if run.workflow.copies_disks:
+            disks.require_space_for_copy(host, run.context, run.server, may_link=not run.workflow.is_migration)
+        claims.reserve(host, run.context, wanted, selection, partial(_record_claim, host, run))
     except ClaimLost:
         raise  # another server won the race, so do not exclude this host
     except JetbridgeError:
-        job.commit(failed_hosts=[*details.failed_hosts, host.name])
+        run.commit(failed_hosts=[*details.failed_hosts, host.name])
         raise
 
 
-def _record_claim(host: AgentHost, job: Job, conn: Connection, fit: Fit) -> None:
-    job.save(conn, storing(shared=fit.shared))
-    volume_moves.reserve(host, job, conn)
+def _record_claim(host: AgentHost, run: StepRun, conn: Connection, fit: Fit) -> None:
+    run.save(conn, storing(shared=fit.shared))
+    volume_moves.reserve(host, run, conn)
 
 
-def copy_disks(host: AgentHost, job: Job) -> None:
-    _copy(host, job, job.source.host)
+def copy_disks(host: AgentHost, run: StepRun) -> None:
+    _copy(host, run, run.source.host)
 
 
-def recover_disks(host: AgentHost, job: Job) -> None:
+def recover_disks(host: AgentHost, run: StepRun) -> None:
     """Copy a dead host's disks from shared storage. Without shared storage, start again from the image."""
-    if not job.details.disk_left_behind and disks.is_reachable(host, job.server, job.source.server.folder):
-        _copy(host, job, None)
+    if not run.details.disk_left_behind and disks.is_reachable(host, run.server, run.source.server.folder):
+        _copy(host, run, None)
         return
-    if job.details.needs_shared_storage:
+    if run.details.needs_shared_storage:
         raise Conflict(
             f"Host {host.name} cannot see the server's disk. Evacuate without onSharedStorage to start from the image"
         )
-    job.commit(disk_left_behind=True)
-    server = job.target.server  # an installer may have been ejected and deleted
-    guest.create_disks(host, job, replace(server, image_ref=None) if job.target.spec.cds.installer else server)
-    _fit_firmware_to_image(host, job)
+    run.commit(disk_left_behind=True)
+    server = run.target.server  # an installer may have been ejected and deleted
+    guest.create_disks(host, run, replace(server, image_ref=None) if run.target.spec.cds.installer else server)
+    _fit_firmware_to_image(host, run)
 
 
-def _fit_firmware_to_image(host: AgentHost, job: Job) -> None:
+def _fit_firmware_to_image(host: AgentHost, run: StepRun) -> None:
     """The server's firmware may have been changed for a boot loader that only its lost disk had."""
-    claim, node = job.target, store.node(host)
+    claim, node = run.target, store.node(host)
     server, properties = claim.server, claim.spec.image_properties
     if recorded(properties) is None or properties.get("kernel_id") or not domain.wants_root_disk(server):
         return
@@ -99,23 +99,23 @@ def _fit_firmware_to_image(host: AgentHost, job: Job) -> None:
             " Install the package ovmf there, or name another host"
         )
     changed = replace(claim, spec=with_firmware(claim.spec, wanted))
-    job.commit(lambda conn: claim_rows.save(conn, changed))
+    run.commit(lambda conn: claim_rows.save(conn, changed))
 
 
 def _requires_secure_boot(claim: Claim) -> bool:
     return stored_settings(claim.spec.full_flavor, claim.spec.image_properties).text("os:secure_boot") == "required"
 
 
-def _copy(host: AgentHost, job: Job, source_host: str | None) -> None:
+def _copy(host: AgentHost, run: StepRun, source_host: str | None) -> None:
     """A start cannot be reverted, so it may link the disks. Unlike a migration, it must never copy unencrypted."""
-    old, new, is_start = job.source.server, job.target.server, not job.workflow.is_migration
-    progress, share = guest.progress_of(host, job), volume_moves.disks_share(host, job)
+    old, new, is_start = run.source.server, run.target.server, not run.workflow.is_migration
+    progress, share = guest.progress_of(host, run), volume_moves.disks_share(host, run)
     # A released server's disk gets the size of a new flavor only at its next start, so the change can be undone.
-    root_gb = job.details.root_gb if DEFINE_GUEST in job.workflow.steps else new.flavor.root_gb
+    root_gb = run.details.root_gb if DEFINE_GUEST in run.workflow.steps else new.flavor.root_gb
     disks.copy(
         host,
-        job.context,
-        job.server,
+        run.context,
+        run.server,
         source_host,
         old.folder,
         new.folder,
@@ -126,61 +126,61 @@ def _copy(host: AgentHost, job: Job, source_host: str | None) -> None:
     )
 
 
-def check_disk(host: AgentHost, job: Job) -> None:
+def check_disk(host: AgentHost, run: StepRun) -> None:
     """Fail a confirmation that would delete the only copy of the disk or of a volume."""
-    if not ownership.owns_folder(host, job.server):
-        raise Conflict(f"Folder {job.server.folder} is missing. {revert_advice(job.server.uuid)}")
-    volume_moves.require_files(host, job)
+    if not ownership.owns_folder(host, run.server):
+        raise Conflict(f"Folder {run.server.folder} is missing. {revert_advice(run.server.uuid)}")
+    volume_moves.require_files(host, run)
 
 
-def check_old_disk(host: AgentHost, job: Job) -> None:
+def check_old_disk(host: AgentHost, run: StepRun) -> None:
     """Fail a revert that would leave the only copy of the disk.
 
     If the new disk is lost too, the revert goes on. The move could otherwise never end, and no disk could be recovered.
     """
-    old = job.source.server
-    if not ownership.owns_folder(host, old) and _target_has_disk(host, job):
+    old = run.source.server
+    if not ownership.owns_folder(host, old) and _target_has_disk(host, run):
         raise Conflict(
             f"The server cannot return to its old disk, because folder {old.folder} is missing."
             f" It keeps its new disk. Run `openstack server resize confirm {old.uuid}`"
         )
 
 
-def _target_has_disk(host: AgentHost, job: Job) -> bool:
+def _target_has_disk(host: AgentHost, run: StepRun) -> bool:
     try:
         missing = host.bus.call(
-            job.context, "compute", "find_missing_data", {}, source=host.source, server=job.target.host
+            run.context, "compute", "find_missing_data", {}, source=host.source, server=run.target.host
         )
     except JetbridgeError:  # if the revert then fails, the new disk is kept
         return False
-    return job.server.uuid not in missing["servers"]
+    return run.server.uuid not in missing["servers"]
 
 
-def switch(host: AgentHost, job: Job) -> None:
+def switch(host: AgentHost, run: StepRun) -> None:
     """Make the target claim the server's current one, and this host's copies of its volumes the valid ones."""
-    with volume_moves.switching(host, job) as switch_volumes:
-        _make_current(host, job, job.target, switch_volumes)
+    with volume_moves.switching(host, run) as switch_volumes:
+        _make_current(host, run, run.target, switch_volumes)
     # The source's claim has a new role too. One transaction for both hosts could deadlock with an opposite move.
-    if (source := job.claims.get(job.details.source)) is not None and source.host != host.name:
+    if (source := run.claims.get(run.details.source)) is not None and source.host != host.name:
         host.database.write(lambda conn: compute_nodes.mark_changed(conn, source.compute_node_id))
 
 
-def switch_back(host: AgentHost, job: Job) -> None:
-    _make_current(host, job, job.source)
+def switch_back(host: AgentHost, run: StepRun) -> None:
+    _make_current(host, run, run.source)
 
 
 def _make_current(
-    host: AgentHost, job: Job, entering: Claim, in_transaction: Callable[[Connection], None] = lambda conn: None
+    host: AgentHost, run: StepRun, entering: Claim, in_transaction: Callable[[Connection], None] = lambda conn: None
 ) -> None:
-    leaving = job.current
+    leaving = run.current
 
     def write(tx: HostTransaction) -> None:
-        shared = dict(job.details.shared)
+        shared = dict(run.details.shared)
         if leaving is not None and entering.overlaps:
             claims.exchange(host, tx, leaving, entering, shared)
-        job.save(tx.conn, storing(shared=shared))
+        run.save(tx.conn, storing(shared=shared))
         claim_rows.switch(tx.conn, leaving, entering)
         in_transaction(tx.conn)
 
     if leaving is not entering:
-        store.locked(host, job.context, entering.compute_node_id, write)
+        store.locked(host, run.context, entering.compute_node_id, write)

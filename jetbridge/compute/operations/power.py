@@ -41,7 +41,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import storing
 from jetbridge.steps import evictions, notice_events, turns, workflows
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest import parse_domain
 
@@ -88,59 +88,59 @@ class StopWaits:
             wait.set()
 
 
-def power_off(host: AgentHost, job: Job, waits: StopWaits) -> None:
+def power_off(host: AgentHost, run: StepRun, waits: StopWaits) -> None:
     """Shut the guest down, and power it off after a timeout."""
-    with _recording_domain_state(host, job) as claim:
-        manual_edits.report_losses(host, job.context, claim, manual_edits.Scope.RUN)
-        shut_down(host, job.context, job.server, waits)
-        if job.server.vm_state is VmState.RESCUED:
-            rescues.discard(host, job.server)
-        firmware.back_up(host, job.server.uuid)
+    with _recording_domain_state(host, run) as claim:
+        manual_edits.report_losses(host, run.context, claim, manual_edits.Scope.RUN)
+        shut_down(host, run.context, run.server, waits)
+        if run.server.vm_state is VmState.RESCUED:
+            rescues.discard(host, run.server)
+        firmware.back_up(host, run.server.uuid)
 
 
-def power_on(host: AgentHost, job: Job) -> None:
+def power_on(host: AgentHost, run: StepRun) -> None:
     """Verify the server's devices and start its guest."""
-    with _recording_domain_state(host, job) as claim:
-        state = _state_of(host, job.server)
+    with _recording_domain_state(host, run) as claim:
+        state = _state_of(host, run.server)
         if state == "paused":  # it was started by hand
-            host.connection.resume_domain(ownership.own_domain(host, job.server))
+            host.connection.resume_domain(ownership.own_domain(host, run.server))
         elif state != "running":
             if state == "crashed":  # libvirt keeps its QEMU process
-                ownership.destroy_domain(host, job.context, job.server.uuid)
-            check_definition(host, job.context, claim)
-            domain.start_domain(host, job.context, claim, tries=START_TRIES)
+                ownership.destroy_domain(host, run.context, run.server.uuid)
+            check_definition(host, run.context, claim)
+            domain.start_domain(host, run.context, claim, tries=START_TRIES)
 
 
-def set_paused(host: AgentHost, job: Job, *, paused: bool) -> None:
+def set_paused(host: AgentHost, run: StepRun, *, paused: bool) -> None:
     """Pause the guest's CPUs, or resume or wake it. It keeps its memory and devices."""
-    with _recording_domain_state(host, job):
-        name, call = ownership.own_domain(host, job.server), "pause_domain" if paused else "resume_domain"
-        if _state_of(host, job.server) == ("paused" if paused else "running"):
+    with _recording_domain_state(host, run):
+        name, call = ownership.own_domain(host, run.server), "pause_domain" if paused else "resume_domain"
+        if _state_of(host, run.server) == ("paused" if paused else "running"):
             return
         try:
-            with host.hypervisor_span(job.context, call, job.server.uuid, domain=name):
+            with host.hypervisor_span(run.context, call, run.server.uuid, domain=name):
                 (host.connection.pause_domain if paused else host.connection.resume_domain)(name)
         except HypervisorError as error:
-            if paused or _state_of(host, job.server) != "paused":
+            if paused or _state_of(host, run.server) != "paused":
                 raise
             # QEMU cannot continue after an internal error, and an older agent cannot wake a sleeping guest.
-            fix = f"`openstack server reboot --hard {job.server.uuid}` restarts the guest, which loses its unsaved data"
+            fix = f"`openstack server reboot --hard {run.server.uuid}` restarts the guest, which loses its unsaved data"
             raise HypervisorError(f"{error.message}. {fix}") from error
 
 
-def soft_reboot(host: AgentHost, job: Job, waits: StopWaits) -> None:
+def soft_reboot(host: AgentHost, run: StepRun, waits: StopWaits) -> None:
     """Shut the guest down, and start it with the same definition. If it does not shut down, power it off.
 
     libvirt's own reboot does not report whether the guest complied, and would turn its next power-off into a restart.
     """
-    context, server = job.context, job.server
-    with _recording_domain_state(host, job) as claim:
+    context, server = run.context, run.server
+    with _recording_domain_state(host, run) as claim:
         check_definition(host, context, claim)
         claim = store.current_claim(host, server.uuid)  # redefining the domain may have renamed it
         manual_edits.report_losses(host, context, claim, manual_edits.Scope.RUN)
         seconds = _shutdown_seconds(host, server)
         try:
-            complied = _request_shutdown(host, context, server.uuid, waits, seconds, job.check_cancelled)
+            complied = _request_shutdown(host, context, server.uuid, waits, seconds, run.check_cancelled)
             failure = None if complied else f"The guest did not shut down within {seconds:g} s"
         except HypervisorError as error:
             failure = f"The guest could not be asked to shut down ({error.message})"
@@ -155,10 +155,10 @@ def soft_reboot(host: AgentHost, job: Job, waits: StopWaits) -> None:
         domain.start_domain(host, context, claim, tries=START_TRIES)
 
 
-def hard_reboot(host: AgentHost, job: Job) -> None:
+def hard_reboot(host: AgentHost, run: StepRun) -> None:
     """Power the guest off, and start it with a new definition."""
-    context, server = job.context, job.server
-    with _recording_domain_state(host, job) as claim:
+    context, server = run.context, run.server
+    with _recording_domain_state(host, run) as claim:
         check_definition(host, context, claim)
         claim = store.current_claim(host, server.uuid)  # redefining the domain may have renamed it
         manual_edits.report_losses(host, context, claim)
@@ -199,25 +199,25 @@ def _warn_of_old_definition(
 
 
 @contextmanager
-def _recording_domain_state(host: AgentHost, job: Job) -> Iterator[Claim]:
+def _recording_domain_state(host: AgentHost, run: StepRun) -> Iterator[Claim]:
     """Yield the server's claim. On exit, set the operation's result from the domain's state, even after a failure."""
     mismatch = False
     try:
-        yield job.current or store.current_claim(host, job.server.uuid)
+        yield run.current or store.current_claim(host, run.server.uuid)
     except JetbridgeError as error:
-        job.notes |= storing(fault_code=error.http_status)
+        run.notes |= storing(fault_code=error.http_status)
         mismatch = isinstance(error, DeviceIdentityMismatch)
         raise
     finally:
         with suppress(HypervisorError):  # reconciliation records the state when libvirt is back
-            info = info_of(host, job.server)
-            job.result = _observed_transition(job.server, info, task_ended=True)
-            if job.server.paused_on_full_disk != (full_disk := info is not None and info.io_error):
-                host.database.write(lambda conn: servers.update(conn, job.server.uuid, paused_on_full_disk=full_disk))
+            info = info_of(host, run.server)
+            run.result = _observed_transition(run.server, info, task_ended=True)
+            if run.server.paused_on_full_disk != (full_disk := info is not None and info.io_error):
+                host.database.write(lambda conn: servers.update(conn, run.server.uuid, paused_on_full_disk=full_disk))
         # The server must not run with a different device at its address. ERROR shows the owner the fault, and allows
         # only a delete or a hard reboot. A guest that still runs stays ACTIVE, as reconciliation would record it.
-        if mismatch and not (job.result and job.result.vm_state is VmState.ACTIVE):
-            job.result = states.to_state(VmState.ERROR, job.result.power_state if job.result else None)
+        if mismatch and not (run.result and run.result.vm_state is VmState.ACTIVE):
+            run.result = states.to_state(VmState.ERROR, run.result.power_state if run.result else None)
 
 
 def define_from_claim(

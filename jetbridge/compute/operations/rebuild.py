@@ -15,65 +15,65 @@ from jetbridge.db.connection import Connection
 from jetbridge.model.claim import Role
 from jetbridge.model.login_offer import LoginOffer
 from jetbridge.model.workflow import storing
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 from jetbridge.virt.storage import EPHEMERAL_DISK, TPM_SAVED
 
 
-def create_disks(host: AgentHost, job: Job) -> None:
-    manual_edits.require_folder_replaceable(host, job.source)
-    uuid, spec = job.details.uuid, request_specs.from_json(job.details.spec)
+def create_disks(host: AgentHost, run: StepRun) -> None:
+    manual_edits.require_folder_replaceable(host, run.source)
+    uuid, spec = run.details.uuid, request_specs.from_json(run.details.spec)
     server = replace(
-        job.server, flavor=spec.full_flavor, image_ref=spec.image_ref, folder_name=guest.new_folder(job.server, uuid)
+        run.server, flavor=spec.full_flavor, image_ref=spec.image_ref, folder_name=guest.new_folder(run.server, uuid)
     )
-    if uuid not in job.claims:
-        spare = replace(job.source, uuid=uuid, role=Role.RETAINED, server=server, spec=spec)
-        job.commit(lambda conn: claims.create(conn, spare, now=host.now()), target=uuid)
-    if job.details.preserve_ephemeral:
-        sizes = host.connection.disks.measure(job.source.server.folder)
+    if uuid not in run.claims:
+        spare = replace(run.source, uuid=uuid, role=Role.RETAINED, server=server, spec=spec)
+        run.commit(lambda conn: claims.create(conn, spare, now=host.now()), target=uuid)
+    if run.details.preserve_ephemeral:
+        sizes = host.connection.disks.measure(run.source.server.folder)
         space.require(host, "copying the ephemeral disk", sizes.get(EPHEMERAL_DISK, 0))
-    guest.create_disks(host, job, server)
+    guest.create_disks(host, run, server)
 
 
-def swap_disks(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+def swap_disks(host: AgentHost, run: StepRun, waits: power.StopWaits) -> None:
     """Stop the guest, and switch the server to the new disks."""
-    if not job.details.swapped:
-        manual_edits.report_losses(host, job.context, job.source, manual_edits.Scope.FOLDER)
-        guest.power_off(host, job, waits)
-        if job.details.preserve_ephemeral:
-            _preserve_ephemeral(host, job)
-        _swap(job)
+    if not run.details.swapped:
+        manual_edits.report_losses(host, run.context, run.source, manual_edits.Scope.FOLDER)
+        guest.power_off(host, run, waits)
+        if run.details.preserve_ephemeral:
+            _preserve_ephemeral(host, run)
+        _swap(run)
 
 
-def _preserve_ephemeral(host: AgentHost, job: Job) -> None:
+def _preserve_ephemeral(host: AgentHost, run: StepRun) -> None:
     """Copy the ephemeral disk, so that a rollback finds the original.
 
     Copy the TPM state too: it may hold the disk's key.
     """
-    old, new, firmware = job.source.server.folder, job.target.server.folder, host.connection.firmware
-    disks.copy(host, job.context, job.server, host.name, old, new, 0, guest.progress_of(host, job), only=EPHEMERAL_DISK)
+    old, new, firmware = run.source.server.folder, run.target.server.folder, host.connection.firmware
+    disks.copy(host, run.context, run.server, host.name, old, new, 0, guest.progress_of(host, run), only=EPHEMERAL_DISK)
     firmware.put(new, {name: state for name, state in firmware.files(old).items() if name == TPM_SAVED})
 
 
-def swap_back(host: AgentHost, job: Job) -> None:
+def swap_back(host: AgentHost, run: StepRun) -> None:
     """Undo ``swap_disks``."""
-    if job.details.swapped:
-        guest.abandon(host, job)
-        _swap(job)
+    if run.details.swapped:
+        guest.abandon(host, run)
+        _swap(run)
 
 
-def _swap(job: Job) -> None:
+def _swap(run: StepRun) -> None:
     """Exchange folder, image and the requested fields between the server and the spare claim."""
-    source_claim, spare, server = job.source, job.target, job.server
+    source_claim, spare, server = run.source, run.target, run.server
 
     def write(conn: Connection) -> None:
         compute_nodes.lock(conn, source_claim.compute_node_id)
-        changes = dict(job.details.changes)
+        changes = dict(run.details.changes)
         stored = {
             "keypair": servers.keypair(conn, server.uuid),
             "login_offer": server.login_offer and server.login_offer.to_json(),
         }
         previous_values = {name: stored[name] if name in stored else getattr(server, name) for name in changes}
-        job.save(conn, storing(changes=previous_values, swapped=not job.details.swapped))
+        run.save(conn, storing(changes=previous_values, swapped=not run.details.swapped))
         if "keypair" in changes:
             servers.set_keypair(conn, server.uuid, changes.pop("keypair"))
         if "login_offer" in changes:
@@ -85,4 +85,4 @@ def _swap(job: Job) -> None:
         claims.save(conn, replace(spare, server=source_claim.server, spec=source_claim.spec))
         claims.switch(conn, None, replace(source_claim, server=spare.server, spec=spare.spec))
 
-    job.database.write(write)
+    run.database.write(write)

@@ -17,35 +17,35 @@ from jetbridge.errors import Conflict, NotFound
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
 from jetbridge.rpc import payloads
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 
 POLL_SECONDS = 0.5
 
 
-def free_disk(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+def free_disk(host: AgentHost, run: StepRun, waits: power.StopWaits) -> None:
     """Shut down and undefine the guest that still uses the folder, so that its disks and devices are free."""
-    folder, owner = str(job.details.disk_folder), str(job.details.disk_owner)
+    folder, owner = str(run.details.disk_folder), str(run.details.disk_owner)
     _require_unused_disk(host, folder, owner)
-    if host.connection.disks.paths(folder).root_disk is None and not any(each.boots for each in job.server.volumes):
+    if host.connection.disks.paths(folder).root_disk is None and not any(each.boots for each in run.server.volumes):
         raise Conflict(f"Folder {folder} on host {host.name} holds no root disk. Discard it")
     devices: Collection[str] = ()
     if (info := lost_disks.guest_on(host, owner, folder)) is not None:
         if info.state in RUNNING:
-            recovery_check.require_fit(host, job, info)
+            recovery_check.require_fit(host, run, info)
         devices = devices_of(host, [info]).keys()
         restored_guests.reclaim_devices(host, [info])
-        power.shut_down_domain(host, job.context, owner, waits, host.shutdown_seconds)
+        power.shut_down_domain(host, run.context, owner, waits, host.shutdown_seconds)
         firmware.save_to_folder(host, owner)
-        ownership.undefine_domain(host, job.context, owner)
-    _update_resources(host, job.context)
+        ownership.undefine_domain(host, run.context, owner)
+    _update_resources(host, run.context)
     if devices and host.settings.pci_cleaner:
-        _wait_for_cleaning(host, job, devices)
-        _update_resources(host, job.context)
+        _wait_for_cleaning(host, run, devices)
+        _update_resources(host, run.context)
 
 
-def _wait_for_cleaning(host: AgentHost, job: Job, addresses: Collection[str]) -> None:
+def _wait_for_cleaning(host: AgentHost, run: StepRun, addresses: Collection[str]) -> None:
     """After a restore, the guest's devices count as used. Its server may fit nowhere until they are clean."""
-    node_id, check_cancelled = store.node(host).id, guest.progress_of(host, job)
+    node_id, check_cancelled = store.node(host).id, guest.progress_of(host, run)
     while True:
         with host.database.read() as conn:
             last = cleanings.last_of_host(conn, node_id)
@@ -56,34 +56,34 @@ def _wait_for_cleaning(host: AgentHost, job: Job, addresses: Collection[str]) ->
         check_cancelled(0)
 
 
-def set_aside(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+def set_aside(host: AgentHost, run: StepRun, waits: power.StopWaits) -> None:
     """Stop the server, and retain its current disk if it has one."""
-    job.commit(disk_left_behind=ownership.owns_folder(host, job.server))
-    guest.shut_down(host, job, waits)
+    run.commit(disk_left_behind=ownership.owns_folder(host, run.server))
+    guest.shut_down(host, run, waits)
 
 
-def take_disk(host: AgentHost, job: Job) -> None:
+def take_disk(host: AgentHost, run: StepRun) -> None:
     """Fill the new claim's folder from the recovered folder or shelve image."""
-    details, server = job.details, job.target.server
+    details, server = run.details, run.target.server
     if details.disk_folder is None:
-        shelve.download(host, job)
+        shelve.download(host, run)
         return
     disks.copy(
         host,
-        job.context,
-        job.server,
+        run.context,
+        run.server,
         details.disk_host,
         details.disk_folder,
         server.folder,
         server.flavor.root_gb,
-        guest.progress_of(host, job),
+        guest.progress_of(host, run),
         taken_from=details.disk_owner,
     )
 
 
-def drop_disk(host: AgentHost, job: Job) -> None:
+def drop_disk(host: AgentHost, run: StepRun) -> None:
     """Delete the recovered folder, whose content the server now has."""
-    folder, owner = str(job.details.disk_folder), str(job.details.disk_owner)
+    folder, owner = str(run.details.disk_folder), str(run.details.disk_owner)
     if host.connection.folders.owner(folder) == owner:
         host.connection.delete_guest_files(folder)
     _delete_disk_records(host, _retained_claim(host, folder, owner))

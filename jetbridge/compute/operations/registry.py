@@ -28,19 +28,19 @@ from jetbridge.compute.operations import (
     volumes,
 )
 from jetbridge.compute.reporting.outdated import RefreshHost
-from jetbridge.steps.runner import Job, Runner
+from jetbridge.steps.runner import Runner, StepRun
 
-Step = Callable[[AgentHost, Job], None]
+Step = Callable[[AgentHost, StepRun], None]
 
 
 def _then_refresh(step: Step, refresh_if_requested: Callable[[], None]) -> Step:
     """Report what a step that frees devices has changed before its operation ends, because a start may follow at once."""
 
-    def run(host: AgentHost, job: Job) -> None:
-        step(host, job)
+    def step_then_refresh(host: AgentHost, run: StepRun) -> None:
+        step(host, run)
         refresh_if_requested()
 
-    return run
+    return step_then_refresh
 
 
 def workflow_runner(

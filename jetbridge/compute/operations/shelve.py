@@ -10,54 +10,54 @@ from jetbridge.compute.operations import export, guest
 from jetbridge.db import shelved_firmware
 from jetbridge.errors import Conflict
 from jetbridge.model.workflow import ImageRole
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 
 _LAYOUT = "layout.xml"
 
 
-def check_space(host: AgentHost, job: Job) -> None:
+def check_space(host: AgentHost, run: StepRun) -> None:
     """Check for space before the guest is stopped, so that a shelve that cannot succeed leaves it running."""
-    ownership.require_folder(host, job.server)
-    if not job.server.flavor.volume_backed:
-        space.require(host, space.SNAPSHOT, space.snapshot_bytes(host, job.server.folder, live=False))
+    ownership.require_folder(host, run.server)
+    if not run.server.flavor.volume_backed:
+        space.require(host, space.SNAPSHOT, space.snapshot_bytes(host, run.server.folder, live=False))
 
 
-def upload(host: AgentHost, job: Job) -> None:
+def upload(host: AgentHost, run: StepRun) -> None:
     """Upload the root disk to the operation's image. A shelve also saves the firmware state."""
-    image_id, server = str(job.details.image_id), job.server
+    image_id, server = str(run.details.image_id), run.server
     if server.flavor.volume_backed:  # there is no image, so the firmware state is stored under the server's UUID
-        _save_firmware(host, job, server.uuid)
+        _save_firmware(host, run, server.uuid)
         return
-    if host.image_files.has_data(job.context, image_id):
-        if not job.details.upload_started:
+    if host.image_files.has_data(run.context, image_id):
+        if not run.details.upload_started:
             raise Conflict(f"Image {image_id} already has data that this operation did not upload. Retry the action")
         return
     ownership.require_folder(host, server)
-    if job.workflow.image is ImageRole.SHELVED_DISK:
-        _save_firmware(host, job, image_id)
-    job.commit(upload_started=True)
+    if run.workflow.image is ImageRole.SHELVED_DISK:
+        _save_firmware(host, run, image_id)
+    run.commit(upload_started=True)
     disks.snapshot(
-        host, job.context, server, server.folder, image_id, guest.progress_of(host, job), claim=job.details.source
+        host, run.context, server, server.folder, image_id, guest.progress_of(host, run), claim=run.details.source
     )
 
 
-def _save_firmware(host: AgentHost, job: Job, key: str) -> None:
-    files = host.connection.firmware.files(job.server.folder) | {_LAYOUT: job.details.layout.encode()}
-    job.commit(lambda conn: shelved_firmware.save(conn, key, job.server.uuid, files))
+def _save_firmware(host: AgentHost, run: StepRun, key: str) -> None:
+    files = host.connection.firmware.files(run.server.folder) | {_LAYOUT: run.details.layout.encode()}
+    run.commit(lambda conn: shelved_firmware.save(conn, key, run.server.uuid, files))
 
 
-def download(host: AgentHost, job: Job) -> None:
+def download(host: AgentHost, run: StepRun) -> None:
     """Create the root disk from the shelve image, and flatten it because the image is deleted afterwards.
 
     A restore has its own image or upload instead.
     """
-    server = job.target.server
-    image_id = None if job.details.upload else job.details.image_id or server.shelved_image
-    guest.create_disks(host, job, replace(server, image_ref=image_id))
-    export.restore(host, job, server)
-    if not server.flavor.volume_backed and job.details.upload is None:
-        disks.flatten(host, job.context, server, server.folder)
+    server = run.target.server
+    image_id = None if run.details.upload else run.details.image_id or server.shelved_image
+    guest.create_disks(host, run, replace(server, image_ref=image_id))
+    export.restore(host, run, server)
+    if not server.flavor.volume_backed and run.details.upload is None:
+        disks.flatten(host, run.context, server, server.folder)
     with host.database.read() as conn:
         files = shelved_firmware.load(conn, image_id or server.uuid)
-    job.commit(layout=files.pop(_LAYOUT, b"").decode())
+    run.commit(layout=files.pop(_LAYOUT, b"").decode())
     host.connection.firmware.put(server.folder, files)

@@ -35,32 +35,32 @@ from jetbridge.model.footprint import reduced
 from jetbridge.model.server import Footprint
 from jetbridge.model.verdict import Selection
 from jetbridge.model.workflow import Allocation
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 
 logger = logging.getLogger(__name__)
 
 
-def stop_guest(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+def stop_guest(host: AgentHost, run: StepRun, waits: power.StopWaits) -> None:
     """Shut the guest down cleanly, and force it off after the grace period."""
-    manual_edits.report_losses(host, job.context, store.current_claim(host, job.server.uuid))
-    power.shut_down(host, job.context, job.server, waits, job.details.grace_seconds)
-    firmware.back_up(host, job.server.uuid)
-    guest.record_power_state(host, job)
+    manual_edits.report_losses(host, run.context, store.current_claim(host, run.server.uuid))
+    power.shut_down(host, run.context, run.server, waits, run.details.grace_seconds)
+    firmware.back_up(host, run.server.uuid)
+    guest.record_power_state(host, run)
 
 
-def release_resources(host: AgentHost, job: Job, report: Callable[[], None]) -> None:
+def release_resources(host: AgentHost, run: StepRun, report: Callable[[], None]) -> None:
     """Take the devices out of the domain's definition, and only then free them with the CPUs and memory.
 
     ``report`` updates the host's providers in Placement.
     """
-    context, uuid, claim = job.context, job.server.uuid, store.current_claim(host, job.server.uuid)
+    context, uuid, claim = run.context, run.server.uuid, store.current_claim(host, run.server.uuid)
     drivers, has_lost_card = host.drivers_of(claim), lost_cards.holds_one(host, claim.server)
     ownership.destroy_domain(host, context, uuid)  # a start can fail after the guest has begun to run
     jobs.after_stop(host, context, claim.server)
     domain.remove_job(host, context, claim)
-    guest.record_power_state(host, job)
+    guest.record_power_state(host, run)
     kept_devices = {address: request for driver in drivers for address, request in driver.kept(context, claim).items()}
-    job.commit(lambda conn: servers.update(conn, uuid, stale_definition=True))
+    run.commit(lambda conn: servers.update(conn, uuid, stale_definition=True))
     domain.vacate(host, context, uuid, kept_devices)
     mobility.try_to_measure(host, claim)
     reduced_claim = replace(
@@ -70,7 +70,7 @@ def release_resources(host: AgentHost, job: Job, report: Callable[[], None]) -> 
         driver.vacate(context, claim, reduced_claim)
 
     def write(tx: HostTransaction) -> bool:
-        job.save(tx.conn)
+        run.save(tx.conn)
         if has_lost_card:  # a card that has moved is offered at its new address
             tx.follow_ups.add(FollowUp.REFRESH)
         for driver in reversed(drivers):
@@ -88,36 +88,36 @@ def release_resources(host: AgentHost, job: Job, report: Callable[[], None]) -> 
             logger.warning("Could not update Placement after releasing %s; will retry: %s", uuid, error, extra=fields)
 
 
-def write_note(host: AgentHost, job: Job) -> None:
+def write_note(host: AgentHost, run: StepRun) -> None:
     """Describe the server and its volumes as they are now, which a restore of the database would otherwise lose."""
-    if ownership.owns_folder(host, job.server):
-        lost_disks.write_server_note(host, store.current_claim(host, job.server.uuid))
-    volume_records.rewrite_notes(host, [str(each.volume_id) for each in job.server.local_volumes])
+    if ownership.owns_folder(host, run.server):
+        lost_disks.write_server_note(host, store.current_claim(host, run.server.uuid))
+    volume_records.rewrite_notes(host, [str(each.volume_id) for each in run.server.local_volumes])
 
 
-def claim_again(host: AgentHost, job: Job) -> None:
-    grow_claim(host, job, job.source, job.details.allocations[str(job.details.target)])
+def claim_again(host: AgentHost, run: StepRun) -> None:
+    grow_claim(host, run, run.source, run.details.allocations[str(run.details.target)])
 
 
-def grow_claim(host: AgentHost, job: Job, held: Claim, allocation: Allocation) -> None:
+def grow_claim(host: AgentHost, run: StepRun, held: Claim, allocation: Allocation) -> None:
     """Grow the released server's claim to the resources that the scheduler selected."""
-    details = job.details
+    details = run.details
     selection = replace(Selection.from_message(details.selection), allocation=allocation)
     enlarged_claim = replace(held, spec=replace(request_specs.from_json(details.spec), home=None))
 
     def complete(conn: Connection) -> None:
         if enlarged_claim.spec.footprint is Footprint.WITHOUT_GPUS:
             _require_no_rival(conn, held, selection)
-        job.complete(conn)
+        run.complete(conn)
 
     try:
-        ownership.destroy_domain(host, job.context, job.server.uuid)  # an administrator may have started it by hand
-        root_disk.grow_before_start(host, job.context, job.server)
-        claims.grow(host, job.context, held, enlarged_claim, selection, complete)
+        ownership.destroy_domain(host, run.context, run.server.uuid)  # an administrator may have started it by hand
+        root_disk.grow_before_start(host, run.context, run.server)
+        claims.grow(host, run.context, held, enlarged_claim, selection, complete)
     except ClaimLost:
         raise  # another server won the race, and the scheduler may find other devices
     except JetbridgeError:
-        job.commit(failed_hosts=[*details.failed_hosts, host.name])
+        run.commit(failed_hosts=[*details.failed_hosts, host.name])
         raise
 
 

@@ -17,31 +17,31 @@ from jetbridge.errors import Conflict, HypervisorError, JetbridgeError
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.space import GIB
 from jetbridge.model.volume import VolumeStatus
-from jetbridge.steps.runner import Interrupted, Job
+from jetbridge.steps.runner import Interrupted, StepRun
 
 
-def create(host: AgentHost, job: Job) -> None:
+def create(host: AgentHost, run: StepRun) -> None:
     """The operation names an image or an upload only in a restore, which may give an existing volume its lost data."""
-    backup, upload = job.details.image_id, job.details.upload
+    backup, upload = run.details.image_id, run.details.upload
     if backup or upload:
         missing_data.accept_volume_folder(host)
-    volume = _load(host, job.operation.instance_uuid)
+    volume = _load(host, run.operation.instance_uuid)
     folder_id = volume_files.prepare(host, volume)
     if host.connection.volumes.size_gb(volume.id) is None:  # an incomplete file has a temporary name
         if upload is not None:
             host.connection.uploads.take_volume(upload["key"], volume.id, volume.size_gb)
         else:
-            _write(host, job, replace(volume, source_id=None, image_id=backup) if backup else volume)
-    _finish(host, job, status=VolumeStatus.AVAILABLE, folder_id=folder_id)
+            _write(host, run, replace(volume, source_id=None, image_id=backup) if backup else volume)
+    _finish(host, run, status=VolumeStatus.AVAILABLE, folder_id=folder_id)
 
 
-def _write(host: AgentHost, job: Job, volume: LocalVolume) -> None:
+def _write(host: AgentHost, run: StepRun, volume: LocalVolume) -> None:
     if volume.source_id is not None:
         with host.database.read() as conn:
             if (origin := volumes.peek(conn, volume.source_id)) is None:
                 raise Conflict(f"Its source {volume.source_id} was deleted before it was copied")
         if origin.folder_id is not None and origin.host != host.name:
-            volume_moves.create_from_snapshot(host, job, volume, origin, partial(_check_stopping, host))
+            volume_moves.create_from_snapshot(host, run, volume, origin, partial(_check_stopping, host))
             return
         with _locked_volume(host, volume.source_id) as (source, domain):
             if source.folder_id is not None:
@@ -52,7 +52,7 @@ def _write(host: AgentHost, job: Job, volume: LocalVolume) -> None:
                     volume.id, volume.size_gb, source.id, domain, partial(_check_stopping, host)
                 )
                 return
-    image = host.image_files.fetch(job.context, volume.image_id) if volume.image_id else None
+    image = host.image_files.fetch(run.context, volume.image_id) if volume.image_id else None
     if image is not None:
         _require_space(host, image.size)
     host.connection.volumes.create(volume.id, volume.size_gb, image)
@@ -63,8 +63,8 @@ def _check_stopping(host: AgentHost, percent: int) -> None:
         raise Interrupted
 
 
-def extend(host: AgentHost, job: Job) -> None:
-    with _locked_volume(host, job.operation.instance_uuid) as (volume, domain):
+def extend(host: AgentHost, run: StepRun) -> None:
+    with _locked_volume(host, run.operation.instance_uuid) as (volume, domain):
         size_gb = volume.size_gb + volume.growth_gb
         volume_files.path_of(host, volume.id)
         if domain is None:
@@ -72,47 +72,47 @@ def extend(host: AgentHost, job: Job) -> None:
         elif (host.connection.volumes.size_gb(volume.id) or 0) < size_gb:
             host.connection.resize_volume(domain, volume.id, size_gb * GIB)
         volume_files.prepare(host, replace(volume, size_gb=size_gb))  # after a restore, only the note proves the size
-    _finish(host, job, status=VolumeStatus.AVAILABLE, size_gb=size_gb, growth_gb=0)
+    _finish(host, run, status=VolumeStatus.AVAILABLE, size_gb=size_gb, growth_gb=0)
 
 
-def upload(host: AgentHost, job: Job) -> None:
+def upload(host: AgentHost, run: StepRun) -> None:
     """Copy the volume into the operation's image. Its status keeps servers from attaching it meanwhile."""
-    volume, image_id = _load(host, job.operation.instance_uuid), str(job.details.image_id)
+    volume, image_id = _load(host, run.operation.instance_uuid), str(run.details.image_id)
     try:
-        if not host.image_files.has_data(job.context, image_id):
-            _send(host, job, volume, image_id)
-        elif not job.details.upload_started:
+        if not host.image_files.has_data(run.context, image_id):
+            _send(host, run, volume, image_id)
+        elif not run.details.upload_started:
             raise Conflict(f"Image {image_id} already has data that is not from this volume. Retry")
     finally:
         with suppress(HypervisorError):  # an older agent lacks the call, and has staged nothing
             host.connection.volumes.clear_staging(volume.id)
-    _finish(host, job, status=VolumeStatus.AVAILABLE)
+    _finish(host, run, status=VolumeStatus.AVAILABLE)
 
 
-def _send(host: AgentHost, job: Job, volume: LocalVolume, image_id: str) -> None:
+def _send(host: AgentHost, run: StepRun, volume: LocalVolume, image_id: str) -> None:
     volume_files.path_of(host, volume.id)
     if guest := volume_files.running_guest(host, volume.id):
         raise Conflict(f"The guest of server {guest.uuid} has the volume open. Stop that server first")
-    disk_format = job.details.changes["disk_format"]
+    disk_format = run.details.changes["disk_format"]
     if disk_format != "raw":
         _require_space(host, host.connection.volumes.allocated(volume.id))
     file = host.connection.volumes.as_image(volume.id, disk_format)
     # A joined host must not fill the image store. 10% is for qcow2's metadata.
     if file.disk_format not in ("qcow2", "raw") or not 0 <= file.size <= 1.1 * volume.size_gb * GIB:
         raise Conflict(f"The host offers {file.size} bytes of {file.disk_format[:20]!a} for {volume.size_gb} GiB")
-    job.commit(upload_started=True)
-    host.image_files.upload(job.context, image_id, file)
+    run.commit(upload_started=True)
+    host.image_files.upload(run.context, image_id, file)
 
 
-def record_failure(host: AgentHost, job: Job) -> None:
+def record_failure(host: AgentHost, run: StepRun) -> None:
     """Record the error on the volume. One that could not be extended or uploaded stays usable."""
-    status = VolumeStatus.ERROR if job.workflow.creates else VolumeStatus.AVAILABLE
-    _finish(host, job, status=status, growth_gb=0, fault=job.details.error)
+    status = VolumeStatus.ERROR if run.workflow.creates else VolumeStatus.AVAILABLE
+    _finish(host, run, status=status, growth_gb=0, fault=run.details.error)
 
 
-def delete(host: AgentHost, job: Job) -> None:
+def delete(host: AgentHost, run: StepRun) -> None:
     """Delete the file, and only then the row. A failure is shown on the volume, and the periodic pass retries."""
-    volume = _load(host, job.operation.instance_uuid)
+    volume = _load(host, run.operation.instance_uuid)
     try:
         if volume.folder_id is not None:
             volume_files.require_folder(host)
@@ -126,7 +126,7 @@ def delete(host: AgentHost, job: Job) -> None:
 
     def forget(conn: Connection) -> None:
         volumes.delete(conn, volume.id)
-        job.complete(conn)
+        run.complete(conn)
 
     host.database.write(forget)
     volume_files.report_capacity(host)
@@ -161,10 +161,10 @@ def _update_row(conn: Connection, volume_id: str, **changes: Any) -> None:
         volumes.save(conn, replace(volume, **changes))
 
 
-def _finish(host: AgentHost, job: Job, **changes: Any) -> None:
+def _finish(host: AgentHost, run: StepRun, **changes: Any) -> None:
     def write(conn: Connection) -> None:
-        _update_row(conn, job.operation.instance_uuid, **changes)
-        job.complete(conn)
+        _update_row(conn, run.operation.instance_uuid, **changes)
+        run.complete(conn)
 
     host.database.write(write)
     volume_files.report_capacity(host)

@@ -21,46 +21,46 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.model.refusals import advice_to_stop
 from jetbridge.model.space import GIB
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest.volumes import hot_plug_xml, volumes_of
 
 
-def plug(host: AgentHost, job: Job) -> None:
+def plug(host: AgentHost, run: StepRun) -> None:
     """Add the volume to the guest and its definition. A missing domain gets it when it is defined again.
 
     So does a stopped guest get its boot volume, at the next start.
     """
-    device, claim, info = _device(job), job.current, power.info_of(host, job.server)
+    device, claim, info = _device(run), run.current, power.info_of(host, run.server)
     assert device is not None
     assert claim is not None
-    volumes.require_exclusive(host, job.server.uuid, [device])
+    volumes.require_exclusive(host, run.server.uuid, [device])
     volume = volumes.guest_volume(host, claim, device)
     if info and not device.boots and device.volume_id not in volumes_of(xml := host.connection.domain_xml(info.name)):
-        _detach(host, job.context, info, device.volume_id, defined=True)  # a detach may have stopped halfway
+        _detach(host, run.context, info, device.volume_id, defined=True)  # a detach may have stopped halfway
         for element in hot_plug_xml(xml, volume):
-            attach_device(host, job.context, job.server, info.name, element, what="its first volume")
+            attach_device(host, run.context, run.server, info.name, element, what="its first volume")
     attached = replace(device, state=BlockDeviceState.ATTACHED)
-    job.commit(lambda conn: block_devices.save(conn, attached, "state"))
+    run.commit(lambda conn: block_devices.save(conn, attached, "state"))
 
 
-def unplug(host: AgentHost, job: Job) -> None:
+def unplug(host: AgentHost, run: StepRun) -> None:
     """Remove the volume from the guest. It stays attached unless libvirt confirms that QEMU has closed it."""
-    device, info = _device(job), power.info_of(host, job.server)
+    device, info = _device(run), power.info_of(host, run.server)
     if device is None:  # an earlier request has detached it
         return
     if info is not None:
-        _detach(host, job.context, info, device.volume_id, defined=False)
+        _detach(host, run.context, info, device.volume_id, defined=False)
         deadline = time.monotonic() + UNPLUG_SECONDS
         while device.volume_id in volumes_of(host.connection.domain_xml(info.name)):  # a live detach returns early
             if time.monotonic() > deadline:
-                advice = advice_to_stop(job.server, "Retry, or stop the server first.")
+                advice = advice_to_stop(run.server, "Retry, or stop the server first.")
                 raise Conflict(
                     f"The guest did not give back volume {device.volume_id} within {UNPLUG_SECONDS:g} s. {advice}"
                 )
             time.sleep(POLL_SECONDS)
-        _detach(host, job.context, info, device.volume_id, defined=True)
-    job.commit(lambda conn: block_devices.save(conn, device.detached(), *BlockDevice.RELEASE_FIELDS))
+        _detach(host, run.context, info, device.volume_id, defined=True)
+    run.commit(lambda conn: block_devices.save(conn, device.detached(), *BlockDevice.RELEASE_FIELDS))
 
 
 def remove_detached(host: AgentHost, view: HostView) -> bool:
@@ -92,41 +92,41 @@ def _detach(
             host.connection.detach_device(info.name, disk, defined=defined)
 
 
-def grow(host: AgentHost, job: Job) -> None:
+def grow(host: AgentHost, run: StepRun) -> None:
     """Tell a running guest the volume's new size. A stopped guest sees it when it starts."""
-    device, info = _device(job), power.info_of(host, job.server)
+    device, info = _device(run), power.info_of(host, run.server)
     if device is not None and info is not None and info.state in RUNNING:
         # Events can arrive out of order, and an older agent would shrink the volume to an earlier event's size.
         with host.database.read() as conn:
-            known = operations.of_server(conn, job.server.uuid)
+            known = operations.of_server(conn, run.server.uuid)
         size_gb = max(each.fields.volume_gb for each in known if each.fields.volume == device.uuid)
-        with host.hypervisor_span(job.context, "resize_volume", job.server.uuid, domain=info.name):
+        with host.hypervisor_span(run.context, "resize_volume", run.server.uuid, domain=info.name):
             host.connection.resize_volume(info.name, str(device.volume_id), size_gb * GIB)
 
 
-def remove_guest(host: AgentHost, job: Job, waits: power.StopWaits) -> None:
+def remove_guest(host: AgentHost, run: StepRun, waits: power.StopWaits) -> None:
     """Begin a delete by removing the guest, so that the volumes are free by the time the server disappears."""
-    uuid, possibly_detached = job.server.uuid, volumes.unsafe_to_delete(host, job.server)
+    uuid, possibly_detached = run.server.uuid, volumes.unsafe_to_delete(host, run.server)
 
     def preserve(conn: Connection) -> None:
-        for device in (each for each in job.server.volumes if each.volume_id in possibly_detached):
+        for device in (each for each in run.server.volumes if each.volume_id in possibly_detached):
             block_devices.save(conn, replace(device, delete_on_termination=False), "delete_on_termination")
 
     if possibly_detached:  # record this first: without the domain, a repeated step cannot detect them
-        job.commit(preserve)
-    with waits.ignoring(job.server.domain_name):
-        ownership.destroy_domain(host, job.context, uuid)
-        ownership.undefine_domain(host, job.context, uuid)
+        run.commit(preserve)
+    with waits.ignoring(run.server.domain_name):
+        ownership.destroy_domain(host, run.context, uuid)
+        ownership.undefine_domain(host, run.context, uuid)
 
     def release(conn: Connection) -> None:
-        server, _ = job.check(conn)
-        others = [each for each in operations.unfinished(conn, instance_uuid=uuid) if each.id != job.operation.id]
+        server, _ = run.check(conn)
+        others = [each for each in operations.unfinished(conn, instance_uuid=uuid) if each.id != run.operation.id]
         if server is not None and not any(each.state in IN_PROGRESS for each in others):  # a move has another guest
             for device in server.volumes:
                 block_devices.save(conn, device.terminated(), *BlockDevice.RELEASE_FIELDS)
 
-    job.database.write(release)
+    run.database.write(release)
 
 
-def _device(job: Job) -> BlockDevice | None:
-    return next((each for each in job.server.volumes if each.uuid == job.details.volume), None)
+def _device(run: StepRun) -> BlockDevice | None:
+    return next((each for each in run.server.volumes if each.uuid == run.details.volume), None)

@@ -25,31 +25,31 @@ from jetbridge.model.operation import IN_PROGRESS, UNFINISHED, Operation
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.workflow import Details, storing
 from jetbridge.steps import admission, gate, turns, workflows
-from jetbridge.steps.runner import Job
+from jetbridge.steps.runner import StepRun
 from jetbridge.steps.waiting import waits_in_queue
 from jetbridge.volume import drain as volume_drain
 
 ACTIVE_MOVE_STATES = ("moving", "confirming")
 
 
-def move_servers(settings: Settings, job: Job) -> None:
+def move_servers(settings: Settings, run: StepRun) -> None:
     # Each migration and each confirmation is a request of its own in the server's history.
-    context = replace(job.context, request_id=f"req-{uuid4()}")
+    context = replace(run.context, request_id=f"req-{uuid4()}")
 
     def write(conn: Connection) -> Operation | None:
-        _, stored = job.check(conn)  # locks the drain, so a cancellation comes before or after the start of a move
-        details, hosts_up = stored.fields, services.live_hosts(conn, utcnow(), job.runner.service_down_time)
+        _, stored = run.check(conn)  # locks the drain, so a cancellation comes before or after the start of a move
+        details, hosts_up = stored.fields, services.live_hosts(conn, utcnow(), run.runner.service_down_time)
         moves = [Move(**each) for each in details.moves]
         queued = _Drain(conn, context, stored.id, details, hosts_up, settings).advance(moves)
-        job.complete(
+        run.complete(
             conn,
             storing(moves=[vars(move) for move in moves]),
             again=any(move.state in ("waiting", *ACTIVE_MOVE_STATES) for move in moves),
         )
         return queued
 
-    if queued := gate.write(job.database, job.runner.bus, context, "volume-move", write, "conductor"):
-        job.runner.send(context, queued)
+    if queued := gate.write(run.database, run.runner.bus, context, "volume-move", write, "conductor"):
+        run.runner.send(context, queued)
 
 
 @dataclass(frozen=True)

@@ -31,7 +31,7 @@ from jetbridge.model.workflow.common import FIND_HOST
 from jetbridge.model.workflow.released import CLAIM_DISK_SPACE
 from jetbridge.pci.start_failures import MAX_ERROR_LENGTH, FailedStart
 from jetbridge.steps import turns, waiting
-from jetbridge.steps.runner import Job, Runner
+from jetbridge.steps.runner import Runner, StepRun
 
 logger = logging.getLogger(__name__)
 
@@ -45,26 +45,26 @@ _FINAL_ERRORS = (errors.WaitEnded.__name__, restores.CANCELLED)
 class FindHostSteps:
     settings: Settings
 
-    def find_host(self, job: Job) -> None:
+    def find_host(self, run: StepRun) -> None:
         """Build the next attempt's request from the server as it is now, and exclude the hosts that have failed."""
-        details = job.details
-        if job.workflow.creates and details.failure == "aborted":  # it would fail on any host
-            job.database.write(partial(job.complete, following=FAIL))
+        details = run.details
+        if run.workflow.creates and details.failure == "aborted":  # it would fail on any host
+            run.database.write(partial(run.complete, following=FAIL))
             return
-        search, excluded = _after_attempt(job)
-        job.notes |= storing(search=to_json(search), failed_hosts=excluded, target_host=None)
+        search, excluded = _after_attempt(run)
+        run.notes |= storing(search=to_json(search), failed_hosts=excluded, target_host=None)
         if len(excluded) >= self.settings.max_attempts:
-            job.notes |= storing(error=None)  # the new error includes it
-            raise errors.MaxRetriesExceeded(attempts=len(excluded), server=job.server.uuid, reason=details.error)
+            run.notes |= storing(error=None)  # the new error includes it
+            raise errors.MaxRetriesExceeded(attempts=len(excluded), server=run.server.uuid, reason=details.error)
 
         def write(conn: Connection) -> None:
-            if job.workflow.creates:  # the scheduler reads a new server's stored request
-                job.complete(conn)
+            if run.workflow.creates:  # the scheduler reads a new server's stored request
+                run.complete(conn)
             else:
-                spec = self._request(conn, job.server, details, search)
-                job.complete(conn, storing(spec=request_specs.to_json(spec)))
+                spec = self._request(conn, run.server, details, search)
+                run.complete(conn, storing(spec=request_specs.to_json(spec)))
 
-        job.database.write(write)
+        run.database.write(write)
 
     def _request(self, conn: Connection, server: Server, details: Details, search: HostSearch) -> RequestSpec:
         if not WORKFLOWS[search.goal].moves_released:  # the API has built it
@@ -82,45 +82,45 @@ class FindHostSteps:
             min_memory_mb=search.min_memory_mb,
         )
 
-    def reschedule(self, job: Job) -> None:
+    def reschedule(self, run: StepRun) -> None:
         """Go back to ``find-host``, because the chosen host has refused the disks."""
-        search = turns.search_of(job.operation)
-        job.database.write(partial(job.continue_as, kind=CLAIM_DISK_SPACE if search.drain else search.goal))
+        search = turns.search_of(run.operation)
+        run.database.write(partial(run.continue_as, kind=CLAIM_DISK_SPACE if search.drain else search.goal))
 
-    def end_attempt(self, job: Job) -> None:
+    def end_attempt(self, run: StepRun) -> None:
         """Begin the next attempt, or let the operation end. The last one has succeeded or has been rolled back."""
-        details, server, search = job.details, job.server, turns.search_of(job.operation)
+        details, server, search = run.details, run.server, turns.search_of(run.operation)
 
         def write(conn: Connection) -> None:
-            _, stored = job.check(conn)
+            _, stored = run.check(conn)
             is_withdrawn = stored.fields.cancelled or details.error_code in _FINAL_ERRORS
             # A start that has left its server with resources cannot begin again. Nor can a confirmation or a revert.
-            can_repeat = server.is_released if job.workflow.moves_released else details.action not in DECISIONS
+            can_repeat = server.is_released if run.workflow.moves_released else details.action not in DECISIONS
             may_go_on = can_repeat and not is_withdrawn
             if may_go_on and search.drain is not None:
                 resumed = to_json(replace(search, drain=None, drain_error=details.error))
-                _begin_attempt(conn, job, search.goal, storing(search=resumed, error=None, error_code=None, attempts=0))
+                _begin_attempt(conn, run, search.goal, storing(search=resumed, error=None, error_code=None, attempts=0))
             elif may_go_on and _has_only_prepared(details):
-                _begin_attempt(conn, job, search.goal)
-            elif may_go_on and details.error is not None and self._may_try_again(conn, job, search):
-                _note_retry(conn, job)
-                _begin_attempt(conn, job, search.goal)
+                _begin_attempt(conn, run, search.goal)
+            elif may_go_on and details.error is not None and self._may_try_again(conn, run, search):
+                _note_retry(conn, run)
+                _begin_attempt(conn, run, search.goal)
             else:
-                _record_outcome(conn, job, search)
-                job.complete(conn)
+                _record_outcome(conn, run, search)
+                run.complete(conn)
 
-        job.database.write(write)
+        run.database.write(write)
 
-    def _may_try_again(self, conn: Connection, job: Job, search: HostSearch) -> bool:
+    def _may_try_again(self, conn: Connection, run: StepRun, search: HostSearch) -> bool:
         """Return whether the attempt failed on a chosen host, and another one is left to try."""
-        details, server = job.details, job.server
+        details, server = run.details, run.server
         if details.target_host is None or server.host != details.source_host:
             return False
         # A rescue fails on the server's own host mostly because of its image.
         if details.rescue and details.target_host == server.host and not _is_hypervisor_error(details):
             return False
         # Each attempt of a move interrupts the guest, so only a failure of the destination is worth another.
-        is_move = details.source is not None and not job.workflow.moves_released
+        is_move = details.source is not None and not run.workflow.moves_released
         if is_move and details.error_host != details.target_host:
             return False
         failed = {*details.failed_hosts, details.target_host}
@@ -153,15 +153,15 @@ class FindHostSteps:
         return turns.why_stay(conn, servers.get(conn, operation.instance_uuid, deleted_too=True), self.settings) is None
 
 
-def _after_attempt(job: Job) -> tuple[HostSearch, list[str]]:
+def _after_attempt(run: StepRun) -> tuple[HostSearch, list[str]]:
     """Return the search with the last attempt's failure and without the expired ones, and the hosts to exclude."""
-    details, search, now = job.details, turns.search_of(job.operation), utcnow()
+    details, search, now = run.details, turns.search_of(run.operation), utcnow()
     expired = search.expired(now)
     search, excluded = search.without(expired), [host for host in details.failed_hosts if host not in expired]
     if not (details.error and details.target_host) or _has_lost_a_race(details):
         return search, excluded
-    fields = {"request_id": job.context.request_id, "server": job.server.uuid}
-    logger.info("Server %s failed on host %s", job.server.uuid, details.target_host, extra=fields)
+    fields = {"request_id": run.context.request_id, "server": run.server.uuid}
+    logger.info("Server %s failed on host %s", run.server.uuid, details.target_host, extra=fields)
     search = search.after(HostFailure(details.target_host, now, _fault_of_target(details)))
     return search, list(dict.fromkeys([*excluded, details.target_host]))
 
@@ -177,12 +177,12 @@ def _has_only_prepared(details: Details) -> bool:
     return details.error is None and bool(details.rescue or details.lost_card)
 
 
-def _begin_attempt(conn: Connection, job: Job, kind: str, update: Update = UNCHANGED) -> None:
+def _begin_attempt(conn: Connection, run: StepRun, kind: str, update: Update = UNCHANGED) -> None:
     """Continue as ``kind`` from the server's present host, without what the last attempt has left in the details."""
-    servers.update(conn, job.server.uuid, progress=0)
+    servers.update(conn, run.server.uuid, progress=0)
     fresh = storing(
-        source=job.current.uuid if job.current else None,
-        source_host=job.server.host,
+        source=run.current.uuid if run.current else None,
+        source_host=run.server.host,
         target=None,
         released_host=None,
         allocations={},
@@ -191,24 +191,24 @@ def _begin_attempt(conn: Connection, job: Job, kind: str, update: Update = UNCHA
         waited=False,
         disk_left_behind=False,
     )
-    job.continue_as(conn, kind, fresh | update, step=FIND_HOST)
+    run.continue_as(conn, kind, fresh | update, step=FIND_HOST)
 
 
-def _note_retry(conn: Connection, job: Job) -> None:
-    uuid, request_id, details = job.server.uuid, job.context.request_id, job.details
+def _note_retry(conn: Connection, run: StepRun) -> None:
+    uuid, request_id, details = run.server.uuid, run.context.request_id, run.details
     actions.finish_events(conn, uuid, request_id, only=MOVE_EVENT, details="The server has returned to its host.")
     actions.start_event(conn, uuid, request_id, RETRY_EVENT)
     text = "The attempt on one host has failed, so another one is tried."
     actions.finish_events(conn, uuid, request_id, only=RETRY_EVENT, details=text)
     fields = {"request_id": request_id, "server": uuid}
     logger.warning(
-        "The %s failed on %s, and tries another host: %s", job, details.target_host, details.error, extra=fields
+        "The %s failed on %s, and tries another host: %s", run, details.target_host, details.error, extra=fields
     )
 
 
-def _record_outcome(conn: Connection, job: Job, search: HostSearch) -> None:
+def _record_outcome(conn: Connection, run: StepRun, search: HostSearch) -> None:
     """Blame the hosts on which the server failed, clear the one on which it runs, and tell its owner of a small size."""
-    server, details = job.server, job.details
+    server, details = run.server, run.details
     if details.rescue:  # it was kept for the next attempt
         servers.update(conn, server.uuid, admin_password=None)
     if details.error is not None or server.host is None or details.action == states.REVERT.name:
@@ -216,9 +216,9 @@ def _record_outcome(conn: Connection, job: Job, search: HostSearch) -> None:
     host_failures.record(conn, search.blamed(server.host), server.uuid)
     if server.footprint is Footprint.FULL and details.start_guest:
         host_failures.forget(conn, server.host)
-    elif details.without_gpus and job.current is not None and small_size.is_small(job.current.spec):
-        text = small_size.notice(job.current.spec)
-        actions.note(conn, server.uuid, job.context.request_id, SMALL_EVENT, text, host=server.host, now=utcnow())
+    elif details.without_gpus and run.current is not None and small_size.is_small(run.current.spec):
+        text = small_size.notice(run.current.spec)
+        actions.note(conn, server.uuid, run.context.request_id, SMALL_EVENT, text, host=server.host, now=utcnow())
 
 
 def _fault_of_target(details: Details) -> str | None:

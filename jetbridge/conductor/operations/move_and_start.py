@@ -46,7 +46,7 @@ from jetbridge.model.workflow.released import MOVE_RELEASED
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.host_tree import server_resources
 from jetbridge.steps import turns, waiting
-from jetbridge.steps.runner import Job, Runner
+from jetbridge.steps.runner import Runner, StepRun
 
 _TARGET_LEFT = "The host that the server was moving to is disabled or down"
 
@@ -58,20 +58,20 @@ class MoveAndStartSteps:
     settings: Settings
     placement: PlacementClient
 
-    def begin(self, job: Job) -> None:
+    def begin(self, run: StepRun) -> None:
         """Continue as a move, because the scheduler chose another host. Keep only the disks allocated there."""
-        details, server, target = job.details, job.server, str(job.details.target)
+        details, server, target = run.details, run.server, str(run.details.target)
         chosen = replace(request_specs.from_json(details.spec), home=None)
-        spec = reduced_like(chosen, Footprint.DISKS_ONLY, job.source.spec)
-        with job.database.read() as conn:
+        spec = reduced_like(chosen, Footprint.DISKS_ONLY, run.source.spec)
+        with run.database.read() as conn:
             allocation = _allocation_of(spec, compute_nodes.get(conn, details.selection["compute_node_id"]).uuid)
-        client = self.placement.by(SOURCE, job.context, server.uuid)
+        client = self.placement.by(SOURCE, run.context, server.uuid)
         client.set_allocations({target: allocation}, server.project_id, server.user_id)
 
-        search = turns.search_of(job.operation)
+        search = turns.search_of(run.operation)
 
         def write(conn: Connection) -> None:
-            job.continue_as(
+            run.continue_as(
                 conn,
                 MOVE_AND_START if search.goal == CLAIM_AND_START and not search.drain else MOVE_RELEASED,
                 storing(
@@ -84,38 +84,38 @@ class MoveAndStartSteps:
             if chosen.footprint is not Footprint.DISKS_ONLY:  # the target claim will not hold what the queue promised
                 queue.set_claim(conn, server.uuid, details.uuid)
 
-        job.database.write(write)
+        run.database.write(write)
 
-    def await_copy(self, job: Job) -> None:
+    def await_copy(self, run: StepRun) -> None:
         """Go on if both hosts are below their limit of copies. Otherwise stay queued until another copy ends."""
 
         def write(conn: Connection) -> None:
             locks.acquire(conn, "copies")
             others = operations.unfinished(conn)
             running = [_hosts_of(each) for each in others if each.step in COPY_STEPS]
-            ahead = [_hosts_of(each) for each in others if each.step == AWAIT_COPY and each.id < job.operation.id]
-            free = may_copy(_hosts_of(job.operation), running, ahead, self.settings.max_concurrent_copies)
-            job.complete(conn, again=not free)
+            ahead = [_hosts_of(each) for each in others if each.step == AWAIT_COPY and each.id < run.operation.id]
+            free = may_copy(_hosts_of(run.operation), running, ahead, self.settings.max_concurrent_copies)
+            run.complete(conn, again=not free)
 
-        job.database.write(write)
+        run.database.write(write)
 
-    def allocate_disks(self, job: Job) -> None:
+    def allocate_disks(self, run: StepRun) -> None:
         """Follow the switch in Placement. The copy has ended, so another may begin."""
-        self._allocate(job)
-        job.commit(lambda conn: actions.finish_events(conn, job.server.uuid, job.context.request_id, only=MOVE_EVENT))
-        wake_copies(job.runner)
+        self._allocate(run)
+        run.commit(lambda conn: actions.finish_events(conn, run.server.uuid, run.context.request_id, only=MOVE_EVENT))
+        wake_copies(run.runner)
 
-    def schedule_devices(self, job: Job) -> None:
+    def schedule_devices(self, run: StepRun) -> None:
         """Select the devices on the server's new host, or wait for them. Runs again when the host refuses the claim."""
-        details, uuid, host = job.details, job.server.uuid, job.target.host
+        details, uuid, host = run.details, run.server.uuid, run.target.host
         if host in details.failed_hosts or details.attempts >= MAX_LOST_CLAIMS:
             raise NoValidHost(reason="The new host refused the claim")
-        with job.database.read() as conn:
-            spec = turns.start_spec(conn, job.server, self.settings, without_gpus=details.without_gpus, stay=True)
+        with run.database.read() as conn:
+            spec = turns.start_spec(conn, run.server, self.settings, without_gpus=details.without_gpus, stay=True)
             if not turns.takes_servers(conn, host, self.settings.service_down_time):
                 raise NoValidHost(_TARGET_LEFT)
-        job.commit(lambda conn: consumers.record(conn, details.uuid))
-        client = self.placement.by(SOURCE, job.context, uuid)
+        run.commit(lambda conn: consumers.record(conn, details.uuid))
+        client = self.placement.by(SOURCE, run.context, uuid)
         client.delete_allocations(details.uuid)
         request = {
             "server_uuid": uuid,
@@ -125,17 +125,17 @@ class MoveAndStartSteps:
             "exclude_hosts": [],
         }
         try:
-            chosen = job.runner.bus.call(job.context, "scheduler", "select_move", request, source=SOURCE)
+            chosen = run.runner.bus.call(run.context, "scheduler", "select_move", request, source=SOURCE)
         except JetbridgeError as error:
-            if waiting.must_wait(job, error):
-                waiting.enter_queue(job, storing(target_host=host))
+            if waiting.must_wait(run, error):
+                waiting.enter_queue(run, storing(target_host=host))
             elif isinstance(error, ServiceUnavailable):  # an outage of the scheduler must not waste the copy
-                job.database.write(partial(job.complete, again=True))
+                run.database.write(partial(run.complete, again=True))
             else:
                 raise
             return
-        job.commit(
-            lambda conn: waiting.scheduled(conn, job),
+        run.commit(
+            lambda conn: waiting.scheduled(conn, run),
             selection=chosen["selection"],
             spec=chosen["spec"],
             allocations={**details.allocations, details.uuid: chosen["allocation"]},
@@ -145,24 +145,24 @@ class MoveAndStartSteps:
             error_host=None,
         )
 
-    def finish(self, job: Job) -> None:
+    def finish(self, run: StepRun) -> None:
         """Set the final allocations, on whichever host the server has ended up."""
-        self._allocate(job)
-        if job.server.is_released:  # its devices were not given back if the new host went down
-            job.commit(lambda conn: time_limits.end(conn, job.server.uuid))
-        wake_copies(job.runner)
+        self._allocate(run)
+        if run.server.is_released:  # its devices were not given back if the new host went down
+            run.commit(lambda conn: time_limits.end(conn, run.server.uuid))
+        wake_copies(run.runner)
 
-    def _allocate(self, job: Job) -> None:
+    def _allocate(self, run: StepRun) -> None:
         """Allocate the current claim's resources to the server, and an outgoing claim's to that claim."""
-        server, current, details = job.server, job.current, job.details
+        server, current, details = run.server, run.current, run.details
         by_consumer: dict[str, Allocation] = {uuid: {} for uuid in (details.uuid, *details.allocations)}
         if current is None:
             by_consumer[server.uuid] = {}
         elif not is_deleting(server):
             by_consumer[server.uuid] = details.allocations[current.uuid if server.is_released else details.uuid]
-            outgoing = (claim.uuid for claim in job.claims.values() if claim.role is Role.OUTGOING)
+            outgoing = (claim.uuid for claim in run.claims.values() if claim.role is Role.OUTGOING)
             by_consumer |= {uuid: details.allocations[uuid] for uuid in outgoing}
-        set_or_delete_allocations(self.placement.by(SOURCE, job.context, server.uuid), server, by_consumer)
+        set_or_delete_allocations(self.placement.by(SOURCE, run.context, server.uuid), server, by_consumer)
 
 
 def wake_copies(runner: Runner) -> None:

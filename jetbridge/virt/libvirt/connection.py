@@ -35,13 +35,13 @@ from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt import guest_support
 from jetbridge.virt.libvirt.anti_spoofing import provide_filter
 from jetbridge.virt.libvirt.backing import with_backing
+from jetbridge.virt.libvirt.backup_jobs import end_pull_backup
 from jetbridge.virt.libvirt.consoles import LibvirtConsoles
 from jetbridge.virt.libvirt.dhcp import LibvirtDhcp
 from jetbridge.virt.libvirt.disks import QcowDisks
 from jetbridge.virt.libvirt.explain import explain_start_failure
 from jetbridge.virt.libvirt.exports import QcowExports
 from jetbridge.virt.libvirt.files import LocalHostFiles
-from jetbridge.virt.libvirt.jobs import end_pull_job
 from jetbridge.virt.libvirt.load import LibvirtLoad
 from jetbridge.virt.libvirt.rescue import LibvirtRescues
 from jetbridge.virt.libvirt.routing import LibvirtRouting
@@ -341,11 +341,11 @@ class LibvirtConnection:
     def _without_backup(self, virt: Any, domain: str) -> Any:
         """Look up a domain whose devices are about to change, and end its nightly backup.
 
-        The job keeps disks from being resized or detached. A change also reloads the guest's AppArmor profile, which
+        The backup job keeps disks from being resized or detached. A change also reloads the guest's AppArmor profile, which
         may then lack the scratch files.
         """
         found = virt.lookupByName(domain)
-        end_pull_job(self._libvirt, found)
+        end_pull_backup(self._libvirt, found)
         return found
 
     def attach_device(self, domain: str, xml: str) -> None:

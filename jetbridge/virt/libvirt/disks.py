@@ -23,7 +23,7 @@ from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.image_conversion import inspect_overlay
 from jetbridge.virt.libvirt.backing import Backing
-from jetbridge.virt.libvirt.jobs import abort_own_job
+from jetbridge.virt.libvirt.backup_jobs import abort_own_backup
 from jetbridge.virt.libvirt.session import Session
 from jetbridge.virt.storage import DiskExport, Progress, Remote, ScratchKind
 from jetbridge.virt.transfer import copier
@@ -177,7 +177,7 @@ class QcowDisks(Disks):
                 time.sleep(_POLL_SECONDS)
         except BaseException:
             with suppress(JetbridgeError):  # the guest has stopped, or libvirt is unreachable
-                self._on_domain(domain, partial(abort_own_job, libvirt))
+                self._on_domain(domain, partial(abort_own_backup, libvirt))
             raise
         result = self._on_domain(domain, lambda guest: guest.jobStats(libvirt.VIR_DOMAIN_JOB_STATS_COMPLETED))
         if result["type"] != libvirt.VIR_DOMAIN_JOB_COMPLETED:
@@ -192,14 +192,14 @@ class QcowDisks(Disks):
         Each is in a staging folder, and named by the hex digits of a random UUID.
         """
         libvirt = self._session.libvirt
-        if other := self._on_domain(domain, partial(abort_own_job, libvirt)):
+        if other := self._on_domain(domain, partial(abort_own_backup, libvirt)):
             reason = f"another program's {other} is running. Retry when `virsh domjobinfo {domain}` shows no job"
             raise self._error(f"snapshot {domain}", reason)
         document = parse_xml(self._on_domain(domain, lambda guest: guest.XMLDesc()))
-        job = etree.Element("domainbackup", mode="pull" if nbd_socket else "push")
+        backup = etree.Element("domainbackup", mode="pull" if nbd_socket else "push")
         if nbd_socket:
-            etree.SubElement(job, "server", transport="unix", socket=str(nbd_socket))
-        entries, devices = etree.SubElement(job, "disks"), {}
+            etree.SubElement(backup, "server", transport="unix", socket=str(nbd_socket))
+        entries, devices = etree.SubElement(backup, "disks"), {}
         for disk, file in files.items():
             device = str(document.xpath("string(devices/disk[source/@file=$key or serial=$key]/target/@dev)", key=disk))
             size, _, _ = self._on_domain(domain, methodcaller("blockInfo", device))
@@ -211,15 +211,15 @@ class QcowDisks(Disks):
             etree.SubElement(entry, "scratch" if nbd_socket else "target", file=str(file))
             etree.SubElement(entry, "driver", type="qcow2")
             devices[disk] = device
-        xml = etree.tostring(job, encoding="unicode")
+        xml = etree.tostring(backup, encoding="unicode")
         self._on_domain(domain, methodcaller("backupBegin", xml, None, libvirt.VIR_DOMAIN_BACKUP_BEGIN_REUSE_EXTERNAL))
         return devices
 
     def _end_copy(self, folder: str) -> None:
-        with suppress(JetbridgeError):  # the guest is not running, or the next backup aborts the job
+        with suppress(JetbridgeError):  # the guest is not running, or the next backup aborts this one
             if uuid := self.folders.owner(folder):
                 libvirt = self._session.libvirt
-                self._session.call("snapshot", lambda virt: abort_own_job(libvirt, virt.lookupByUUIDString(uuid)))
+                self._session.call("snapshot", lambda virt: abort_own_backup(libvirt, virt.lookupByUUIDString(uuid)))
 
     def _on_domain(self, domain: str, call: Callable[[Any], Any]) -> Any:
         return self._session.call("snapshot", lambda virt: call(virt.lookupByName(domain)), subject=domain)

@@ -58,19 +58,19 @@ class QcowExports(Exports):
     ) -> list[OpenFile]:
         load_binding()
         with ExitStack() as folders:
-            # After a crash, this folder tells that the guest may have a job, so it exists even if it stays empty.
+            # After a crash, this folder tells that the guest may have a backup job, so it exists even if empty.
             own = folders.enter_context(self._disks.staging(self._disks.root_disk(request.folder), "reading the disks"))
             scratch = {}
             for each in sources:
                 is_local_volume = each.volume is not None and each.path is not None
                 folder = folders.enter_context(self._volumes.scratch_folder(each.key)) if is_local_volume else own
                 scratch[each.key] = folder / uuid4().hex
-            job = PullBackup(self._session, str(request.domain), scratch, min_free_mb, folders.pop_all())
-        opened.callback(job.close)
-        job.begin(self._qcow, self._helper)
+            backup = PullBackup(self._session, str(request.domain), scratch, min_free_mb, folders.pop_all())
+        opened.callback(backup.close)
+        backup.begin(self._qcow, self._helper)
         on_started()
-        files = [_streamed(each, job.disks[each.key], progress) for each in sources]
-        return [(member, _explained(data, job)) for member, data in files]
+        files = [_streamed(each, backup.disks[each.key], progress) for each in sources]
+        return [(member, _explained(data, backup)) for member, data in files]
 
     def _files_of_stopped_guest(self, source: Source, staging: Path) -> list[DiskFile]:
         """Send a guest's own disks as they are, and a volume without the holes of its raw file."""
@@ -126,12 +126,12 @@ def _streamed(source: Source, disk: NbdDisk, progress: Progress) -> tuple[Member
     return source.member("qcow2", ordered.size, disk.size), ordered.chunks(disk)
 
 
-def _explained(data: Iterator[bytes], job: PullBackup) -> Iterator[bytes]:
+def _explained(data: Iterator[bytes], backup: PullBackup) -> Iterator[bytes]:
     try:
         yield from data
     except OSError as error:
         unknown = f"the guest stopped, its devices changed, or its disk failed ({error})"
-        raise OSError(job.shortage or unknown) from None
+        raise OSError(backup.shortage or unknown) from None
 
 
 def _data_extent(mapped: dict[str, Any]) -> Extent | None:

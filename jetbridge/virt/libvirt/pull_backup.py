@@ -1,6 +1,6 @@
 """libvirt's backup job in pull mode, which serves a running guest's disks over NBD as they were at one instant.
 
-Before the guest overwrites a block, QEMU saves it in a scratch file. If that write fails, the guest is paused. The job
+Before the guest overwrites a block, QEMU saves it in a scratch file. If that write fails, the guest is paused. The backup
 outlives its client, so only an abort ends it: https://libvirt.org/formatbackup.html
 """
 
@@ -21,8 +21,8 @@ from jetbridge.errors import DomainNotFound, HypervisorError, NotSupported
 from jetbridge.files.space import measure
 from jetbridge.model.space import MIB, size_text
 from jetbridge.virt.helper import BACKUP_SOCKET, DOMAIN_FOLDERS, Helper
+from jetbridge.virt.libvirt.backup_jobs import end_pull_backup
 from jetbridge.virt.libvirt.disks import QcowDisks
-from jetbridge.virt.libvirt.jobs import end_pull_job
 from jetbridge.virt.libvirt.nbd_disks import NbdDisk
 from jetbridge.virt.libvirt.session import Session
 
@@ -37,9 +37,9 @@ _SHORT_NAME = 20  # libvirt cuts a domain's name to this length in the name of i
 
 
 class PullBackup:
-    """One job. ``scratch`` has a new file in a staging folder for each disk, by the disk's path or serial.
+    """One backup job. ``scratch`` has a new file in a staging folder for each disk, by the disk's path or serial.
 
-    A thread ends the job when it is closed or its scratch space runs low, and then closes ``folders``.
+    A thread ends the backup job when it is closed or its scratch space runs low, and then closes ``folders``.
     """
 
     def __init__(
@@ -54,7 +54,7 @@ class PullBackup:
         self.disks: dict[str, NbdDisk] = {}
 
     def begin(self, disks: QcowDisks, helper: Helper | None) -> None:
-        """Start the job and connect ``self.disks``. Call ``close`` afterwards, also after a failure."""
+        """Start the backup job and connect ``self.disks``. Call ``close`` afterwards, also after a failure."""
         try:
             for file in self._scratch.values():
                 space = measure(file.parent, self._min_free_mb)
@@ -70,7 +70,7 @@ class PullBackup:
             self._watcher.start()
 
     def close(self) -> None:
-        """End the job. While libvirt is unreachable, the thread keeps trying."""
+        """End the backup job. While libvirt is unreachable, the thread keeps trying."""
         self._closed.set()
         self._watcher.join(_END_SECONDS)
 
@@ -110,7 +110,9 @@ class PullBackup:
         libvirt, file = self._session.libvirt, str(next(iter(self._scratch.values())))
         while not self._session.is_closed:
             try:
-                self._session.call("backup", lambda virt: end_pull_job(libvirt, virt.lookupByName(self._domain), file))
+                self._session.call(
+                    "backup", lambda virt: end_pull_backup(libvirt, virt.lookupByName(self._domain), file)
+                )
                 return
             except DomainNotFound:
                 return

@@ -106,7 +106,7 @@ def test_a_failing_task_keeps_repeating_and_never_overlaps() -> None:
         ran.release()
         raise RuntimeError("this pass failed")
 
-    ticker = Ticker(lambda job: threading.Thread(target=job).start())
+    ticker = Ticker(lambda task: threading.Thread(target=task).start())
     ticker.add("task", 0.01, work, after=0)
     ticker.start()
     assert all(ran.acquire(timeout=10) for _ in range(5))
@@ -115,7 +115,7 @@ def test_a_failing_task_keeps_repeating_and_never_overlaps() -> None:
 
 def test_a_removed_task_runs_no_more_and_a_stopped_ticker_returns() -> None:
     ran = threading.Event()
-    ticker = Ticker(lambda job: job())
+    ticker = Ticker(lambda task: task())
     ticker.add("kept", 0.01, ran.set)
     ticker.add("removed", 0.0, lambda: pytest.fail("a removed task ran"), after=0)
     ticker.remove("removed")
