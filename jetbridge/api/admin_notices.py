@@ -16,7 +16,8 @@ from functools import partial
 from typing import NamedTuple
 
 from jetbridge.api import idle_gpus, left_gpus
-from jetbridge.api.jetbridge import backups, space
+from jetbridge.api.jetbridge import space
+from jetbridge.api.jetbridge.recovery.routes import backups
 from jetbridge.api.services import ApiServices
 from jetbridge.api.shortages import TIMEOUT_SECONDS
 from jetbridge.db import (

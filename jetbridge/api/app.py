@@ -21,11 +21,8 @@ from jetbridge.api.identity import credentials, forwarding
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
 from jetbridge.api.jetbridge import (
-    adoption,
     allowed_actions,
-    archives,
     audit,
-    backups,
     capacity,
     card_errors,
     cds,
@@ -35,7 +32,6 @@ from jetbridge.api.jetbridge import (
     deadlines,
     default_key,
     diagnosis,
-    disks,
     drain,
     email,
     exports,
@@ -46,7 +42,6 @@ from jetbridge.api.jetbridge import (
     holders,
     hosts,
     images,
-    imports,
     jobs,
     joining,
     launch_options,
@@ -60,7 +55,6 @@ from jetbridge.api.jetbridge import (
     quotas,
     recipes,
     reservations,
-    restores,
     root_disks,
     servers,
     shares,
@@ -75,6 +69,7 @@ from jetbridge.api.jetbridge import (
 from jetbridge.api.jetbridge import network as routed_network
 from jetbridge.api.jetbridge.nova_import import routes as nova_import
 from jetbridge.api.jetbridge.reassignment import routes as reassignment
+from jetbridge.api.jetbridge.recovery.routes import adoption, archives, backups, disks, imports, restores
 from jetbridge.api.metrics import routes as metrics
 from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
 from jetbridge.api.middleware.guards import HostGuard

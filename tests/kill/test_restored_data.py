@@ -86,7 +86,7 @@ each_part_of_the_command = pytest.mark.parametrize(
     "point",
     [
         KillPoint("create-volume-file", Moment.CHANGED),
-        KillPoint("api.jetbridge.restored_servers.store", points.COMMITTED),
+        KillPoint("api.jetbridge.recovery.from_archive.server_draft.store", points.COMMITTED),
         KillPoint("take-disk", Moment.CHANGED),
     ],
     ids=lambda point: point.step,

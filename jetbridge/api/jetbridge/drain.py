@@ -14,8 +14,8 @@ from jetbridge.api import fields
 from jetbridge.api.call import Call, ComputeCall, ServicesOf
 from jetbridge.api.compute.server_views import status
 from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec
-from jetbridge.api.jetbridge import unused_disks
 from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.recovery.from_disk import unused_disks
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.db import claims, compute_nodes, mobility, operations, pci_devices, request_specs, servers

@@ -13,8 +13,9 @@ from jetbridge import __version__
 from jetbridge.api import idle_gpus
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.server_views import timestamp
-from jetbridge.api.jetbridge import backups, channels, drain, flavor_sizes, joining, network, space
+from jetbridge.api.jetbridge import channels, drain, flavor_sizes, joining, network, space
 from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.recovery.routes import backups
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices

@@ -11,7 +11,8 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, gene
 
 from jetbridge.api.console.fleet import device_counts
 from jetbridge.api.console.journey_hops import operation_of, service_of
-from jetbridge.api.jetbridge import backups, space
+from jetbridge.api.jetbridge import space
+from jetbridge.api.jetbridge.recovery.routes import backups
 from jetbridge.api.metrics.load import LoadMetrics
 from jetbridge.api.services import ApiServices
 from jetbridge.db import activity, channels, deliveries, host_audits, inventory, kinds, queue, servers, verdicts

@@ -18,13 +18,19 @@ from fastapi import APIRouter, Query, Request, Response
 from jetbridge import limits
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.fields import Name, Uuid
-from jetbridge.api.jetbridge import lost_data, restored_disks, restored_servers
 from jetbridge.api.jetbridge.access import PREFIX, find_server
-from jetbridge.api.jetbridge.host_upload import HostUpload, choose_host, guest_targets, scheduled_hosts, volume_target
 from jetbridge.api.jetbridge.names import NamesOf
-from jetbridge.api.jetbridge.restored_servers import Draft
-from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, in_thread, temporary_image
-from jetbridge.api.jetbridge.volume_imports import checked_name
+from jetbridge.api.jetbridge.recovery.from_archive import handover, missing_data, server_draft
+from jetbridge.api.jetbridge.recovery.from_archive.host_upload import (
+    HostUpload,
+    choose_host,
+    guest_targets,
+    scheduled_hosts,
+    volume_target,
+)
+from jetbridge.api.jetbridge.recovery.from_archive.server_draft import Draft
+from jetbridge.api.jetbridge.recovery.from_archive.single_volume import checked_name
+from jetbridge.api.jetbridge.recovery.from_archive.upload import ImageUpload, Upload, in_thread, temporary_image
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import (
@@ -75,7 +81,7 @@ def index(call: ComputeCall) -> RestoreInventory:
     ``records`` has every server and volume with the ``state`` of its data, and ``deleted`` the IDs of deleted ones.
     ``saved_at`` has the time of the last backup that the database knows of, by ID.
     """
-    return lost_data.inventory(call)
+    return missing_data.inventory(call)
 
 
 @router.post("", **returns(RestoreWarnings, or_nothing=True))
@@ -115,7 +121,7 @@ def detach(call: ComputeCall, volume_id: Uuid) -> None:
         if (uuid := block_devices.server_of(conn, volume_id)) is None:
             return
         seen = servers.get(conn, uuid)
-    if seen.host is not None and not lost_data.survey(call, [seen], []).lacks_data(uuid):
+    if seen.host is not None and not missing_data.survey(call, [seen], []).lacks_data(uuid):
         raise Conflict(f"Server {uuid} may have a guest. Run: openstack server remove volume {uuid} {volume_id}")
 
     def write(conn: Connection) -> None:
@@ -133,7 +139,7 @@ def detach(call: ComputeCall, volume_id: Uuid) -> None:
 @router.get("/servers/{key}", **returns(RestoredStart))
 def start_refusal(call: ComputeCall, key: str) -> RestoredStart:
     """Return why a restored server would not start now, as ``refusal``. That is null if it would start or wait."""
-    return {"refusal": restored_disks.start_refusal(call, find_server(call.services, call.context, key).uuid)}
+    return {"refusal": handover.start_refusal(call, find_server(call.services, call.context, key).uuid)}
 
 
 @router.get("/owners/{key}", **returns(PresentOwner))
@@ -162,15 +168,15 @@ def _restore(call: Call, wanted: _Wanted, body: Iterable[bytes]) -> Sequence[str
             system = manifest if member is manifest.boot_volume or manifest.is_volume else None
             begin = partial(_begin_volume, call, placed[key], upload.source_of(member), system)
             operation = gate.write(call.services.database, call.services.bus, call.context, "volume-create", begin)
-            restored_disks.run(call, upload, operation)
+            handover.run(call, upload, operation)
         if draft is not None:
             if not draft.is_new and (
                 ending := call.services.database.write(partial(_end_unconfirmed_move, draft.server.uuid))
             ):
-                restored_disks.run(call, upload, ending, may_fail=True)
+                handover.run(call, upload, ending, may_fail=True)
             newer, attach = manifest if wanted.is_newer else None, {key: held[key] for key in wanted.attach}
-            call.services.database.write(partial(restored_servers.store, call, draft, newer, attach))
-            restored_disks.recover(call, draft, upload.guest_source(manifest), upload)
+            call.services.database.write(partial(server_draft.store, call, draft, newer, attach))
+            handover.recover(call, draft, upload.guest_source(manifest), upload)
     finally:
         upload.discard()
     return draft.warnings if draft else ()
@@ -182,11 +188,11 @@ def _draft(call: Call, wanted: _Wanted, server: Server | None, manifest: archive
     boot = manifest.boot_volume and archive.volume_id_of(manifest.boot_volume)
     if server is not None:
         has_system = boot is None or boot in wanted.volumes or wanted.is_newer
-        return restored_servers.of_record(call, server, manifest, is_newer=wanted.is_newer, has_system=has_system)
+        return server_draft.of_record(call, server, manifest, is_newer=wanted.is_newer, has_system=has_system)
     if boot is not None and boot not in wanted.attach:
         raise Invalid(f"Server {wanted.server} boots from volume {boot}, which it does not get. Nothing was restored.")
     assert wanted.owner is not None
-    return restored_servers.of_archive(call, str(wanted.server), manifest, *wanted.owner)
+    return server_draft.of_archive(call, str(wanted.server), manifest, *wanted.owner)
 
 
 def _volume_draft(
@@ -219,7 +225,7 @@ def _plan_upload(
         usable = {host for host, agent in agents.items() if not agent.forced_down}
         with_new_folder = usable & {host for host, each in volume_space.special_folders(conn).items() if each.problem}
     homeless = [each for each in drafted.values() if each.host not in usable]
-    spec = restored_servers.released(call, draft) if draft else None
+    spec = server_draft.released(call, draft) if draft else None
     host = spec.force_host if spec else None
     if host is None and (owner := spec or next(iter(homeless), None)):
         if spec and usable and all(agents[each].disabled for each in usable):
@@ -261,7 +267,7 @@ def _require_missing(call: Call, wanted: _Wanted) -> Server | None:
             was_deleted = backups.find(conn, key) is not None or (key == server_id and server is not None)
             if was_deleted or wanted.owner is None:
                 raise ServerNotFound(server=key) if key == server_id else NotFound(noun="Volume", key=key)
-    survey = lost_data.survey(call, [server] if server else [], list(found.values()))
+    survey = missing_data.survey(call, [server] if server else [], list(found.values()))
     for host, reason in survey.unknown_hosts.items():
         raise Conflict(f"Host {host} could not be asked what it holds. {reason}.")
     intact = {key for key in keys - unknown if not survey.lacks_data(key)}
@@ -293,7 +299,7 @@ def _begin_volume(
         if wanted.created_at is not None:  # it has been deleted during the upload
             raise NotFound(noun="Volume", key=wanted.id)
         volume = volumes.create(conn, replace(wanted, host=None))
-        restored_servers.remember(conn, volume.id, Kind.VOLUME)
+        server_draft.remember(conn, volume.id, Kind.VOLUME)
     if operations.unfinished(conn, instance_uuid=volume.id):
         raise Conflict(f"{volume} has an unfinished operation. Retry when it has ended.")
     if system is not None:

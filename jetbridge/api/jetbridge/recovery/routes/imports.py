@@ -18,12 +18,12 @@ from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call, ComputeCall, takes_place_in
 from jetbridge.api.compute import server_create
 from jetbridge.api.fields import Name, Uuid
-from jetbridge.api.jetbridge import import_plan, restored_copy, volume_imports
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.diagnosis import try_schedule
-from jetbridge.api.jetbridge.import_plan import ImportOptions, ImportPlan
 from jetbridge.api.jetbridge.names import Names, NamesOf
-from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, in_thread
+from jetbridge.api.jetbridge.recovery.from_archive import import_plan, server_copy, single_volume
+from jetbridge.api.jetbridge.recovery.from_archive.import_plan import ImportOptions, ImportPlan
+from jetbridge.api.jetbridge.recovery.from_archive.upload import ImageUpload, in_thread
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
@@ -115,11 +115,11 @@ def _import(
     reader = archive.Reader(body)
     if uses_cinder(call.services.settings) and any(each.volume for each in reader.manifest.files):
         options = replace(options, to_host=False)  # Cinder takes data only from Glance
-    if volume_imports.wanted(reader.manifest, options):
-        return volume_imports.create(call, reader, options, only_check)
+    if single_volume.wanted(reader.manifest, options):
+        return single_volume.create(call, reader, options, only_check)
     plan = import_plan.plan(call, reader.manifest, options)
     _require_room_for_volumes(call, plan)
-    copy = restored_copy.prepare(call, plan, options.origin) if options.to_host else None
+    copy = server_copy.prepare(call, plan, options.origin) if options.to_host else None
     if copy is not None:
         plan = copy.plan
     else:

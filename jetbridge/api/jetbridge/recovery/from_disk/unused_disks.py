@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from datetime import UTC, datetime
 
-from jetbridge.api.jetbridge import volume_files
+from jetbridge.api.jetbridge.recovery.from_disk import other_copies
 from jetbridge.api.services import ApiServices
 from jetbridge.db import claims, host_credentials, lost_disks, operations, restore_holds, server_notes, servers
 from jetbridge.db import services as service_rows
@@ -26,7 +26,7 @@ def listing(services: ApiServices, context: RequestContext, host: str | None = N
     """Return the unused disks. With ``host``, return only that host's folders."""
     with services.database.read() as conn:
         found = [*deduplicated(lost_disks.listing(conn, host)), *retained(conn, host)]
-        found += volume_files.kept(conn, host, services.settings.service_down_time)
+        found += other_copies.kept(conn, host, services.settings.service_down_time)
     return found if host else [*found, *images(services, context)]
 
 
@@ -64,7 +64,7 @@ def deduplicated(disks: list[UnusedDisk]) -> list[UnusedDisk]:
 def latest(services: ApiServices, context: RequestContext, disks: list[UnusedDisk]) -> list[UnusedDisk]:
     """Return the disks that `disks recover --all` takes."""
     uuids = frozenset(disk.server for disk in disks if disk.server)
-    files = volume_files.recorded_files(services, context, (each for each in disks if each.kind is DiskKind.VOLUME))
+    files = other_copies.recorded_files(services, context, (each for each in disks if each.kind is DiskKind.VOLUME))
     with services.database.read() as conn:
         existing = servers.get_many(conn, list(uuids))
         recorded = servers.find_uuids(conn, ServerFilter(uuids=uuids, deleted=None)) if uuids else ()

@@ -14,9 +14,9 @@ from fastapi import APIRouter, Response
 
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import server_flavors, server_workflows
-from jetbridge.api.jetbridge import recovery, unused_disks
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.audit import AUDIT_SECONDS, HOSTS_AT_ONCE
+from jetbridge.api.jetbridge.recovery.from_disk import disk_recovery, unused_disks
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import actions, adoption_goals, mobility, notices, request_specs, restore_holds, servers, services
@@ -227,7 +227,7 @@ def _items_of_disk(call: Call, disk: UnusedDisk, stored: Mapping[str, StoredGoal
         has_drive = server is not None and mobility.has_drive(conn, server)
     spec = request_specs.from_json(disk.note.spec) if disk.note else spec
     is_released = spec is not None and (
-        recovery.was_released(disk, spec) or (spec.omitted is not None and not disk.has_devices)
+        disk_recovery.was_released(disk, spec) or (spec.omitted is not None and not disk.has_devices)
     )
     item = adoption.of_disk(
         disk,
@@ -239,7 +239,7 @@ def _items_of_disk(call: Call, disk: UnusedDisk, stored: Mapping[str, StoredGoal
     )
     # The recovery itself reports such an error, unless an earlier item removes its cause.
     with suppress(Conflict, Invalid, NotFound):
-        item = replace(item, risks=recovery.recover(call, disk, recovery.Choices(dry_run=True)).review.risks)
+        item = replace(item, risks=disk_recovery.recover(call, disk, disk_recovery.Choices(dry_run=True)).review.risks)
     yield item
     if server and disk.guest:
         for device in server.attached_volumes:

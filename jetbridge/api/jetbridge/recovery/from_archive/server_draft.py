@@ -11,7 +11,7 @@ from jetbridge.api.call import Call
 from jetbridge.api.compute.block_devices import boot_device, node_of
 from jetbridge.api.compute.fit_check import fits_now
 from jetbridge.api.compute.server_workflows import next_spec
-from jetbridge.api.jetbridge import import_plan
+from jetbridge.api.jetbridge.recovery.from_archive import import_plan
 from jetbridge.db import (
     backups,
     block_devices,

@@ -15,8 +15,8 @@ from jetbridge.api.compute.fit_check import fits_now
 from jetbridge.api.compute.server_create import requested_flavor
 from jetbridge.api.compute.server_workflows import next_spec
 from jetbridge.api.compute.servers import SOURCE
-from jetbridge.api.jetbridge import recovered_volumes, unused_disks, volume_files
 from jetbridge.api.jetbridge.access import find_server
+from jetbridge.api.jetbridge.recovery.from_disk import guest_volumes, other_copies, unused_disks
 from jetbridge.db import (
     adoption_goals,
     compute_nodes,
@@ -93,18 +93,18 @@ def recover(call: Call, disk: UnusedDisk, choices: Choices) -> Outcome:
         warnings = (
             recovered.restore(conn, disk.note, server.networks)[1] if disk.note and _describes(disk, server) else []
         )
-    volumes = recovered_volumes.plan(call, disk, server, spec, lost)
+    volumes = guest_volumes.plan(call, disk, server, spec, lost)
     named = None if is_new or choices.server else server
     review = review_folder(disk, named, lost, _unverified_images(call, disk, spec, None if is_new else server))
     review = sum((_review_volume(call, each, lost) for each in volumes.lost), review)
     if not choices.dry_run:
         _require_consent(disk, review, choices)
-        recovered_volumes.require_none_moved(disk, lost)
+        guest_volumes.require_none_moved(disk, lost)
         images = (*images_of(spec.image_ref, spec.image_properties), *spec.cds.inserted)
         for image_id in (*images, *(() if disk.host else (disk.id,))):
             _adopt(call, image_id, server.project_id)
         for each in volumes.lost:
-            recovered_volumes.recover(call, each)
+            guest_volumes.recover(call, each)
         _start(call, disk, server, _fitting(call, disk, server, spec, is_new=is_new), volumes.hosts, is_new)
     return Outcome(server.uuid, review, (*volumes.warnings, *warnings))
 
@@ -114,16 +114,16 @@ def _recover_volume(call: Call, disk: UnusedDisk, lost: Sequence[UnusedDisk], ch
         raise Invalid(
             f"Disk {disk.id} is a volume, which takes no --server, --flavor or --to-host. Attach it afterwards."
         )
-    is_other_copy = volume_files.is_other_copy(disk)
+    is_other_copy = other_copies.is_other_copy(disk)
     review = (
-        volume_files.review(call.services, call.context, disk) if is_other_copy else _review_volume(call, disk, lost)
+        other_copies.review(call.services, call.context, disk) if is_other_copy else _review_volume(call, disk, lost)
     )
     if not choices.dry_run:
         _require_consent(disk, review, choices)
         if is_other_copy:
-            volume_files.adopt(call.services, call.context, disk)
+            other_copies.adopt(call.services, call.context, disk)
         else:
-            recovered_volumes.recover(call, disk)
+            guest_volumes.recover(call, disk)
     return Outcome(review=review)
 
 
@@ -176,7 +176,7 @@ def _start(
         provide_config_drive(conn, server, spec)
         if restores.with_cancelled_build(conn, [server.uuid]):  # the disk shows that the build has ended since
             servers.update(conn, server.uuid, launched_at=utcnow())
-        recovered_volumes.attach(call, conn, disk, servers.get(conn, server.uuid), spec, volumes)
+        guest_volumes.attach(call, conn, disk, servers.get(conn, server.uuid), spec, volumes)
         stored = servers.get(conn, server.uuid)
         caller, down_time = admission.delegate_of(call.context), call.services.settings.service_down_time
         require_idle(conn, disk)

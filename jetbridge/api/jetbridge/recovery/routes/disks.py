@@ -9,8 +9,8 @@ from pydantic import Field
 
 from jetbridge.api import fields
 from jetbridge.api.call import ComputeCall
-from jetbridge.api.jetbridge import recovery, unused_disks, volume_files
 from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.recovery.from_disk import disk_recovery, other_copies, unused_disks
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.db import compute_nodes, restore_holds, servers
@@ -68,7 +68,7 @@ def recover(call: ComputeCall, disk_id: str, body: Recover | None = None) -> Dis
     """
     body = body or Recover()
     disk = unused_disks.find(call.services, call.context, disk_id, body.host)
-    outcome = recovery.recover(call, disk, recovery.Choices(**body.model_dump(exclude={"host"})))
+    outcome = disk_recovery.recover(call, disk, disk_recovery.Choices(**body.model_dump(exclude={"host"})))
     return {
         "disk": disk.id,
         "kind": disk.kind.value,
@@ -85,10 +85,10 @@ def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: boo
     """Delete an unused disk for good."""
     disk = unused_disks.find(call.services, call.context, disk_id, host)
     if disk.volume is not None:
-        volume_files.discard(call.services, call.context, disk)
+        other_copies.discard(call.services, call.context, disk)
         return {"disk": disk.id}
     with call.services.database.read() as conn:
-        recovery.require_idle(conn, disk)
+        disk_recovery.require_idle(conn, disk)
     if disk.host is not None:
         payload = {"server_uuid": disk.server, "folder": disk.id, "force": force}
         call.services.bus.call(
@@ -98,7 +98,7 @@ def discard(call: ComputeCall, disk_id: str, host: str | None = None, force: boo
             payload,
             source="api",
             server=disk.host,
-            timeout=volume_files.DISCARD_SECONDS,
+            timeout=other_copies.DISCARD_SECONDS,
         )
     elif disk.path is not None:
         call.services.images.discard(disk.id)

@@ -8,7 +8,7 @@ from contextlib import suppress
 from jetbridge import limits
 from jetbridge.api.call import Call
 from jetbridge.api.compute.server_images import boot_image, check_size
-from jetbridge.api.jetbridge.import_plan import ImportPlan
+from jetbridge.api.jetbridge.recovery.from_archive.import_plan import ImportPlan
 from jetbridge.db import actions, imported_images, servers
 from jetbridge.errors import Invalid, JetbridgeError, NotFound
 from jetbridge.formats.archive import Member

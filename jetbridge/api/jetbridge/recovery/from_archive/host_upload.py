@@ -16,7 +16,7 @@ from pydantic import ValidationError
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
 from jetbridge.api.jetbridge.exports import connect
-from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, damaged
+from jetbridge.api.jetbridge.recovery.from_archive.upload import ImageUpload, Upload, damaged
 from jetbridge.db import compute_nodes, imported_images, request_specs, volume_space
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError

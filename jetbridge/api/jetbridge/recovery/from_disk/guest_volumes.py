@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute.block_devices import boot_device, node_of
-from jetbridge.api.jetbridge.volume_files import is_other_copy
+from jetbridge.api.jetbridge.recovery.from_disk.other_copies import is_other_copy
 from jetbridge.db import block_devices
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, NotFound

@@ -8,9 +8,9 @@ from pydantic import TypeAdapter, ValidationError
 
 from jetbridge.api.call import Call
 from jetbridge.api.fields import Description
-from jetbridge.api.jetbridge.host_upload import HostUpload, choose_host, volume_target
-from jetbridge.api.jetbridge.import_plan import ImportOptions, name_clashes
-from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload, temporary_image
+from jetbridge.api.jetbridge.recovery.from_archive.host_upload import HostUpload, choose_host, volume_target
+from jetbridge.api.jetbridge.recovery.from_archive.import_plan import ImportOptions, name_clashes
+from jetbridge.api.jetbridge.recovery.from_archive.upload import ImageUpload, Upload, temporary_image
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.formats import archive
 from jetbridge.model.firmware import recorded, with_property

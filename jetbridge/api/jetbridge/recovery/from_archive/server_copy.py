@@ -13,8 +13,8 @@ from jetbridge.api.call import Call
 from jetbridge.api.compute import server_create, server_turns
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.compute.servers import begin_delete
-from jetbridge.api.jetbridge import restored_disks, restored_image, restored_servers, volume_imports
-from jetbridge.api.jetbridge.host_upload import (
+from jetbridge.api.jetbridge.recovery.from_archive import handover, origin_image, server_draft, single_volume
+from jetbridge.api.jetbridge.recovery.from_archive.host_upload import (
     HostUpload,
     VolumesToHost,
     choose_host,
@@ -22,9 +22,9 @@ from jetbridge.api.jetbridge.host_upload import (
     scheduled_hosts,
     volume_target,
 )
-from jetbridge.api.jetbridge.import_plan import ImportPlan
-from jetbridge.api.jetbridge.restored_servers import Draft
-from jetbridge.api.jetbridge.uploaded_disks import ImageUpload, Upload
+from jetbridge.api.jetbridge.recovery.from_archive.import_plan import ImportPlan
+from jetbridge.api.jetbridge.recovery.from_archive.server_draft import Draft
+from jetbridge.api.jetbridge.recovery.from_archive.upload import ImageUpload, Upload
 from jetbridge.db import operations, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.restores import forget_block_device
@@ -65,9 +65,9 @@ def prepare(call: Call, plan: ImportPlan, origin: str | None) -> Copy:
         return Copy(call, plan, ImageUpload(call, plan.images), host)
     if origin is None or manifest.file("root") is None:
         return Copy(call, plan, upload, host)
-    if image_id := restored_image.of_origin(call, plan, origin):
+    if image_id := origin_image.of_origin(call, plan, origin):
         return Copy(call, replace(plan, origin_image=image_id), upload, host)
-    if reason := restored_image.why_not_stored(call, plan, [each for each in manifest.files if each.name in own]):
+    if reason := origin_image.why_not_stored(call, plan, [each for each in manifest.files if each.name in own]):
         warning = f"The server gets no image, so name one for a rescue or a rebuild. {reason}"
         return Copy(call, replace(plan, warnings=(*plan.warnings, warning)), upload, host)
     return Copy(call, plan, VolumesToHost(call, volumes, {name: plan.images[name] for name in own}), host)
@@ -96,7 +96,7 @@ class Copy:
                 source = upload.guest_source(self.plan.manifest)
                 draft = self._store(volumes, has_images=source.fields.upload is None)
                 undo.callback(_try_to, partial(self._delete, draft.server.uuid))
-                restored_disks.recover(self.call, draft, source, upload)
+                handover.recover(self.call, draft, source, upload)
                 undo.pop_all()
             finally:
                 upload.discard()
@@ -129,7 +129,7 @@ class Copy:
                 new = NewVolume(
                     image.id, saved.size_gb, saved.name, host=self.host, image_metadata=metadata, bootable=saved.boot
                 )
-                key = volume_imports.fill(call, self.upload, member, new).id
+                key = single_volume.fill(call, self.upload, member, new).id
                 undo.callback(_try_to, partial(call.services.volumes.delete, call.context, key))
                 created[key] = member
         return created
@@ -149,7 +149,7 @@ class Copy:
 
         def write(conn: Connection) -> None:
             server_create.admit(call, conn, planned, _released(spec))
-            restored_servers.store(call, draft, None, volumes, conn)
+            server_draft.store(call, draft, None, volumes, conn)
             self.upload.keep_image_of(conn, shelved)
 
         call.services.database.write(write)

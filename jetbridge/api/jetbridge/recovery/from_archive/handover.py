@@ -8,9 +8,9 @@ from functools import partial
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
 from jetbridge.api.compute.server_turns import check_start
-from jetbridge.api.jetbridge import restored_servers
-from jetbridge.api.jetbridge.restored_servers import Draft
-from jetbridge.api.jetbridge.uploaded_disks import Upload
+from jetbridge.api.jetbridge.recovery.from_archive import server_draft
+from jetbridge.api.jetbridge.recovery.from_archive.server_draft import Draft
+from jetbridge.api.jetbridge.recovery.from_archive.upload import Upload
 from jetbridge.db import guest_warnings, operations, request_specs, servers, shelved_firmware
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid
@@ -26,7 +26,7 @@ def recover(call: Call, draft: Draft, source: Update, upload: Upload) -> None:
     uuid = draft.server.uuid
     with database.read() as conn:
         server = servers.get(conn, uuid)
-    spec, firmware_key = restored_servers.fitting(call, replace(draft, server=server)), source.fields.image_id or uuid
+    spec, firmware_key = server_draft.fitting(call, replace(draft, server=server)), source.fields.image_id or uuid
 
     def write(conn: Connection) -> Operation:
         present = servers.get(conn, uuid)
