@@ -28,48 +28,86 @@ def disks(
     cds: GuestCds = NO_DRIVES,
 ) -> tuple[Disk, ...]:
     """Return the drives in Nova's order: root, ephemeral, swap, then CD-ROMs. Volumes that do not boot come last."""
+    boot_volumes = [each for each in volumes if each.slot is None]
+    data_volumes = [each for each in volumes if each.slot is not None]
+
+    # A drive's name depends on the drives before it, so each step appends to this list.
     drives: list[Disk] = []
+    _add_hard_disks(drives, files, boot_volumes, settings)
+    has_root = files.root_disk is not None or bool(boot_volumes)
+    root = drives[0] if has_root else None
+    boot_cd = _add_boot_cd(drives, files, cds, settings, arch)
+    if files.config_drive is not None:
+        drives.append(_next_cd(drives, files.config_drive, cd_bus(settings, arch), settings))
+    _add_other_cds(drives, cds, settings, arch)
+    drives += [data_disk(each, _volume_controller(settings)) for each in data_volumes]
+    return _with_boot_order(drives, root, boot_cd)
 
-    def next_target(bus: str) -> str:
-        prefix = _PREFIXES.get(bus, "sd")
-        index = sum(drive.target.startswith(prefix) for drive in drives)
-        if bus == "ide" and index == _IDE_DRIVES:
-            raise settings.refusal("hw_disk_bus", f"IDE holds only {_IDE_DRIVES} drives. Set hw_cdrom_bus=sata")
-        return prefix + ascii_lowercase[index]
 
+def _add_hard_disks(
+    drives: list[Disk], files: GuestFiles, boot_volumes: Sequence[GuestVolume], settings: GuestSettings
+) -> None:
+    """Append the root disk, which is a volume or a file, and the ephemeral and swap disks."""
     bus = settings.text("hw_disk_bus", "virtio")
     numbers = {name: settings.number(f"quota:disk_{name}") for name in DISK_LIMITS}
     limits = DiskLimits(**numbers) if any(numbers.values()) else None
-    drives += [volume_disk(each, next_target(bus), bus) for each in volumes if each.slot is None]
+    drives += [volume_disk(each, _next_target(drives, bus, settings), bus) for each in boot_volumes]
     for path, kind in (
         (files.root_disk, files.root_format),
         (files.ephemeral_disk, "qcow2"),
         (files.swap_disk, "qcow2"),
     ):
         if path is not None:
-            target = next_target(bus)
+            target = _next_target(drives, bus, settings)
             drives.append(Disk(format=kind, discard="unmap", path=str(path), target=target, bus=bus, limits=limits))
 
-    has_root = files.root_disk is not None or any(each.slot is None for each in volumes)
-    bootable = drives[:1] if has_root else []
 
-    def in_order(bus: str, path: HostPath | None) -> Disk:
-        return Disk(device="cdrom", path=str(path) if path else None, target=next_target(bus), bus=bus, read_only=True)
+def _add_boot_cd(
+    drives: list[Disk], files: GuestFiles, cds: GuestCds, settings: GuestSettings, arch: str
+) -> Disk | None:
+    """Append and return the drive of an installer or a live image, if the guest has one."""
+    has_only_iso = files.iso and not cds.paths
+    if not (cds.installer or has_only_iso):
+        return None
+    bus = cd_bus(settings, arch, installer=True)
+    if cds.paths:  # the alias marks a drive whose CD the owner can change
+        drive = replace(_next_cd(drives, cds.paths[0], bus, settings), alias=f"{CD_ALIAS}0")
+    else:
+        drive = _next_cd(drives, files.iso, bus, settings)
+    drives.append(drive)
+    return drive
 
-    if cds.installer or (files.iso and not cds.paths):
-        first = in_order(cd_bus(settings, arch, installer=True), cds.paths[0] if cds.paths else files.iso)
-        drives.append(replace(first, alias=f"{CD_ALIAS}0") if cds.paths else first)
-        bootable.append(drives[-1])
-    if files.config_drive is not None:
-        drives.append(in_order(cd_bus(settings, arch), files.config_drive))
+
+def _add_other_cds(drives: list[Disk], cds: GuestCds, settings: GuestSettings, arch: str) -> None:
+    """Append the owner's drives that do not boot."""
     for number, path in enumerate(cds.paths):
-        if number or not cds.installer:
+        is_boot_cd = cds.installer and number == 0
+        if not is_boot_cd:
             bus = cd_bus(settings, arch, installer=cds.installer)
             drives.append(cd_drive(number, path, bus, [each.target for each in drives]))
-    drives += [data_disk(each, _volume_controller(settings)) for each in volumes if each.slot is not None]
-    # An installer boots until it has put a system on the root disk.
-    order = {drive.target: number for number, drive in enumerate(bootable, 1) if bootable[-1].device == "cdrom"}
+
+
+def _with_boot_order(drives: Sequence[Disk], root: Disk | None, boot_cd: Disk | None) -> tuple[Disk, ...]:
+    """The root disk comes before the CD, so an installer boots only until it has put a system on that disk."""
+    if boot_cd is None:
+        return tuple(drives)
+    bootable = [boot_cd] if root is None else [root, boot_cd]
+    order = {drive.target: number for number, drive in enumerate(bootable, 1)}
     return tuple(replace(drive, boot_order=order.get(drive.target)) for drive in drives)
+
+
+def _next_cd(drives: Sequence[Disk], path: HostPath | None, bus: str, settings: GuestSettings) -> Disk:
+    target = _next_target(drives, bus, settings)
+    return Disk(device="cdrom", path=str(path) if path else None, target=target, bus=bus, read_only=True)
+
+
+def _next_target(drives: Sequence[Disk], bus: str, settings: GuestSettings) -> str:
+    """Return the name, such as ``vdb``, that follows those of ``drives`` on this bus."""
+    prefix = _PREFIXES.get(bus, "sd")
+    index = sum(drive.target.startswith(prefix) for drive in drives)
+    if bus == "ide" and index == _IDE_DRIVES:
+        raise settings.refusal("hw_disk_bus", f"IDE holds only {_IDE_DRIVES} drives. Set hw_cdrom_bus=sata")
+    return prefix + ascii_lowercase[index]
 
 
 def disk_controllers(drives: tuple[Disk, ...], settings: GuestSettings) -> tuple[Controller, ...]:

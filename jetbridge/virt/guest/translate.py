@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from jetbridge.errors import InvalidConfiguration, PciDeviceUnsupportedHypervisor
@@ -71,6 +71,11 @@ class GuestDevices:
             key: replace(each, numa_node=self.gpu_nodes.get(key, each.numa_node)) for key, each in self.facts.items()
         }
 
+    @property
+    def need_shared_memory(self) -> bool:
+        """Whether a host process, such as a share's virtiofsd, needs access to the guest's memory."""
+        return bool(self.filesystems) or any(nic.shares_memory for nic in self.nics)
+
     def __add__(self, other: GuestDevices) -> GuestDevices:
         return GuestDevices(
             self.hostdevs + other.hostdevs,
@@ -112,20 +117,22 @@ def guest_spec(
     """
     if devices.hostdevs and options.virt_type not in _CPU_MODES:
         raise PciDeviceUnsupportedHypervisor(type=options.virt_type)
+
     flavor = server.flavor
     settings = settings or guest_settings(flavor, image_properties)
-    nic_elements = [tuned_element(nic, settings, flavor.vcpus) for nic in devices.nics]
-    shares_memory = bool(devices.filesystems) or any(nic.shares_memory for nic in devices.nics)
+    interfaces, nic_hostdevs = _nic_elements(devices.nics, settings, flavor.vcpus)
+    shares_memory = devices.need_shared_memory
     placed = _placement(topology, host, options)
     tuned = server.hardware_version >= TUNED
     shape = CpuTopology(*cpu_topology(settings, flavor.vcpus, len(placed.cells), few_sockets=tuned))
     machine = settings.text("hw:machine_type", _default_machine(options.arch))
     drives = disks(files, settings, options.arch, volumes, cds)
+
     guest = GuestSpec(
         virt_type=options.virt_type,
         name=server.domain_name,
         uuid=server.uuid,
-        title=_xml_safe(server.display_name).replace("\n", " ") or None,
+        title=_title(server),
         identity=_identity(server, devices.gpu_nodes),
         memory_kib=flavor.memory_mb * 1024,
         hugepages=placed.hugepages,
@@ -142,7 +149,7 @@ def guest_spec(
         kernel=_text(files.kernel),
         initrd=_text(files.ramdisk),
         cmdline=_cmdline(settings, drives, options) if files.kernel else None,
-        boot_device=None if files.kernel or any(drive.boot_order for drive in drives) else "hd",
+        boot_device=_boot_device(files, drives),
         cpu=Cpu(
             _CPU_MODES.get(options.virt_type),
             shape,
@@ -150,28 +157,46 @@ def guest_spec(
             settings.address_mode or None,
             settings.number("hw:maxphysaddr_bits"),
         ),
-        can_sleep=False if tuned and options.x86 else None,  # a sleeping guest is unreachable, and keeps its devices
+        can_sleep=_can_sleep(server, options),
         disks=drives,
         controllers=(*disk_controllers(drives, settings), *_pcie_ports(options, machine)),
-        interfaces=tuple(element for element in nic_elements if isinstance(element, Interface)),
-        hostdevs=(*devices.hostdevs, *(element for element in nic_elements if isinstance(element, PciHostdev))),
+        interfaces=interfaces,
+        hostdevs=(*devices.hostdevs, *nic_hostdevs),
         mdevs=_with_one_ramfb(devices.mdevs),
         filesystems=devices.filesystems,
     )
-    guest = with_firmware(_with_roms(guest, devices.roms), settings, options, _text(files.nvram))
+
+    guest = _with_roms(guest, devices.roms)
+    guest = with_firmware(guest, settings, options, _text(files.nvram))
     guest = with_features(guest, settings, options)
     guest = with_cpu_tuning(guest, settings)
     guest = with_peripherals(guest, settings, options, files.console_log)
     guest = with_load_port(guest, flavor, files.console_log)
+    # The layout needs all devices, and peer access depends on the layout.
     guest = _laid_out(guest, devices, settings, options, server.hardware_version)
     guest, peer_warnings = _with_peers(guest, devices, settings, options, host)
-    warnings = (
-        *peer_warnings,
-        *(GuestWarning("device-left-out", text, while_held=True) for text in devices.warnings),
-        *(each.warning for each in device_problems(guest, devices.facts, options.platform, options.qemu_version)),
-        *(GuestWarning("setting-ignored", text) for text in settings.warnings),
-    )
-    return Translation(guest, warnings)
+    return Translation(guest, (*peer_warnings, *_warnings(guest, devices, settings, options)))
+
+
+def _nic_elements(
+    nics: Sequence[GuestNic], settings: GuestSettings, vcpus: int
+) -> tuple[tuple[Interface, ...], tuple[PciHostdev, ...]]:
+    """Return the NICs that libvirt defines as an ``<interface>``, and those that it defines as a ``<hostdev>``."""
+    elements = [tuned_element(nic, settings, vcpus) for nic in nics]
+    interfaces = tuple(each for each in elements if isinstance(each, Interface))
+    hostdevs = tuple(each for each in elements if isinstance(each, PciHostdev))
+    return interfaces, hostdevs
+
+
+def _warnings(
+    guest: GuestSpec, devices: GuestDevices, settings: GuestSettings, options: GuestOptions
+) -> Iterator[GuestWarning]:
+    for text in devices.warnings:
+        yield GuestWarning("device-left-out", text, while_held=True)
+    for problem in device_problems(guest, devices.facts, options.platform, options.qemu_version):
+        yield problem.warning
+    for text in settings.warnings:
+        yield GuestWarning("setting-ignored", text)
 
 
 def _laid_out(
@@ -240,12 +265,31 @@ def _identity(server: Server, gpu_nodes: GpuNodes) -> Identity:
     )
 
 
+def _title(server: Server) -> str | None:
+    """libvirt refuses a title of several lines."""
+    return _xml_safe(server.display_name).replace("\n", " ") or None
+
+
 def _xml_safe(text: str) -> str:
     return _NOT_XML.sub("?", text)
 
 
 def _text(path: HostPath | None) -> str | None:
     return None if path is None else str(path)
+
+
+def _can_sleep(server: Server, options: GuestOptions) -> bool | None:
+    """A sleeping guest is unreachable, and keeps its devices. None leaves the choice to the hypervisor."""
+    if server.hardware_version >= TUNED and options.x86:
+        return False
+    return None
+
+
+def _boot_device(files: GuestFiles, drives: Sequence[Disk]) -> str | None:
+    """A kernel needs no boot device, and libvirt refuses one beside the drives' own boot order."""
+    if files.kernel or any(drive.boot_order for drive in drives):
+        return None
+    return "hd"
 
 
 def _cmdline(settings: GuestSettings, drives: Sequence[Disk], options: GuestOptions) -> str:
