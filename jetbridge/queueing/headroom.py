@@ -30,34 +30,71 @@ def least_left(host: Host, waiting: Demand, running: Sequence[Demand], ahead: Se
     """
     cards, needed = cards_of(host.pools), required(waiting)
     # The resources of those ahead rule out impossible states, such as one of them running beside the holder of its GPU.
+    # The needed ones come first, so that they have the same index in ``needed`` and in all ``Amounts``.
     resources = list(dict.fromkeys(chain(needed, *map(required, ahead))))
-    devices = [index for index, resource in enumerate(resources) if not isinstance(resource, str)]
     endings = list(_endings(cards, resources, [*running, *ahead]))
 
-    if_none_ends = tuple(
-        _capacity(host, cards, resource)
-        - needed.get(resource, cards.taken(waiting, resource))
-        - sum(max(gain[index] for gain in gains) for gains in endings)
-        for index, resource in enumerate(resources)
-    )
+    # Begin with the fullest state: every server is on the host, and the waiting request has taken its share as well.
+    left = []
+    for index, resource in enumerate(resources):
+        wanted = needed.get(resource, cards.taken(waiting, resource))
+        held = sum(max(gain[index] for gain in gains) for gains in endings)
+        left.append(_capacity(host, cards, resource) - wanted - held)
+    if_none_ends = tuple(left)
+
     if endings and min(if_none_ends, default=0) >= 0:
         # The totals suffice, so it lacks something that only the scheduler sees. One server at least must end for that.
-        # Its devices do not count as a gain: the request may need them together with those that are free now.
-        left = dict(zip(needed, if_none_ends, strict=False))
-        for index, resource in enumerate(needed):
-            if index not in devices:
-                left[resource] += min(gain[index] for gains in endings for gain in gains)
-        return left
-    # Devices are settled first. The servers that free none, which may be many, then matter only if memory is short.
-    with_devices = [gains for gains in endings if any(gain[index] for gain in gains for index in devices)]
-    without_devices = [gains for gains in endings if gains not in with_devices]
-    outcomes = _after_ends({if_none_ends}, with_devices)
-    outcomes = {outcome for outcome in outcomes if all(outcome[index] >= 0 for index in devices)}
-    enough = [outcome for outcome in _after_ends(outcomes, without_devices) if min(outcome, default=0) >= 0]
+        return _left_after_one_end(needed, if_none_ends, endings)
+
+    enough = _outcomes_without_shortage(resources, if_none_ends, endings)
+    # There are none if the request never fits, or if the servers can end in too many ways.
     return {
         resource: min((outcome[index] for outcome in enough), default=max(if_none_ends[index], 0))
         for index, resource in enumerate(needed)
     }
+
+
+def _left_after_one_end(
+    needed: Iterable[Resource], if_none_ends: Amounts, endings: Sequence[set[Amounts]]
+) -> dict[Resource, int]:
+    """Add the least that any one server frees of each resource.
+
+    Its devices do not count as a gain: the request may need them together with those that are free now.
+    """
+    left = {}
+    for index, resource in enumerate(needed):
+        left[resource] = if_none_ends[index]
+        if isinstance(resource, str):
+            left[resource] += min(gain[index] for gains in endings for gain in gains)
+    return left
+
+
+def _outcomes_without_shortage(
+    resources: Sequence[Resource], if_none_ends: Amounts, endings: Sequence[set[Amounts]]
+) -> list[Amounts]:
+    """Return what is left in each state in which enough servers have ended for the request to start.
+
+    Devices are settled first. The servers that free none, which may be many, then matter only if memory is short.
+    """
+    devices = [index for index, resource in enumerate(resources) if not isinstance(resource, str)]
+    with_devices, without_devices = _split_by_devices(endings, devices)
+    outcomes = _after_ends({if_none_ends}, with_devices)
+    enough_devices = {outcome for outcome in outcomes if all(outcome[index] >= 0 for index in devices)}
+    outcomes = _after_ends(enough_devices, without_devices)
+    return [outcome for outcome in outcomes if min(outcome, default=0) >= 0]
+
+
+def _split_by_devices(
+    endings: Iterable[set[Amounts]], devices: Sequence[int]
+) -> tuple[list[set[Amounts]], list[set[Amounts]]]:
+    """Return the endings that free a device, and the others. ``devices`` are indexes of ``Amounts``."""
+    with_devices, without_devices = [], []
+    for gains in endings:
+        if any(gain[index] for gain in gains for index in devices):
+            with_devices.append(gains)
+        else:
+            without_devices.append(gains)
+    return with_devices, without_devices
 
 
 def _capacity(host: Host, cards: Cards, resource: Resource) -> int:

@@ -8,7 +8,7 @@ without words of its own, such as a plug-in's, is named. The result names no hos
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 
@@ -185,9 +185,8 @@ class Shortages:
         return Sentence.of("unavailable.host_down" if all(host.down for host in hosts) else "unavailable.maintenance")
 
     def _never(self, kind: RequestKind, request: Request) -> _Finding:
-        spec, models = kind.spec, list(self._view.models.values())
-        if self._is_confined(spec):
-            models = [each for each in models if each.host.name == spec.home]
+        """Say why no host could ever run the request. One host must have all of its devices."""
+        spec, models = kind.spec, self._hosts_in_reach(kind.spec)
         for index, (count, installed) in enumerate(installed_devices(spec, models)):
             most = max(installed.values(), default=0)
             if most == 0:
@@ -195,19 +194,35 @@ class Shortages:
             if most < count:
                 return Sentence.of("never.too_few_gpus", count=count, most=most), index
             models = [each for each in models if installed[each.host.name] >= count]
-        if models and not any(_is_large_enough(each, spec) for each in models):
-            return Sentence.of("never.size"), 0
-        allowed = [each for each in models if request.host in (None, each.host.name)]
-        untried = [each for each in allowed if each.host.name not in kind.excluded]
-        if kind.excluded and not untried:
-            return Sentence.of("never.no_other_host"), 0
-        rule = _commonest(each.occupancy.refusal(request.arrival(), if_empty=True) for each in untried)
-        if rule is not None and rule in _NEVER_BY_RULE:
-            group = spec.constraints.group if rule.startswith("group.") else None
-            return Sentence.of(_NEVER_BY_RULE[rule], group=group.name if group else None), 0
-        if rule is None or rule.startswith(_FLAVOR_RULES):
-            return Sentence.of("never.no_other_host" if kind.excluded else "never.other"), 0
-        return Sentence.of("never.rule", rule=rule), 0
+        return _never_despite_devices(kind, request, models), 0
+
+    def _hosts_in_reach(self, spec: RequestSpec) -> list[HostModel]:
+        models = self._view.models.values()
+        if self._is_confined(spec):
+            return [each for each in models if each.host.name == spec.home]
+        return list(models)
+
+
+def _never_despite_devices(kind: RequestKind, request: Request, models: Sequence[HostModel]) -> Sentence:
+    """Say why these hosts, which have the request's devices, would refuse it even if they were empty."""
+    if models and not any(_is_large_enough(each, kind.spec) for each in models):
+        return Sentence.of("never.size")
+    allowed = [each for each in models if request.host in (None, each.host.name)]
+    untried = [each for each in allowed if each.host.name not in kind.excluded]
+    rule = _commonest(each.occupancy.refusal(request.arrival(), if_empty=True) for each in untried)
+    return _never_by_rule(kind, rule)
+
+
+def _never_by_rule(kind: RequestKind, rule: str | None) -> Sentence:
+    """Choose the words for a filter's rule. There is none if no host is left to ask, or if no filter refuses."""
+    if rule is not None and rule in _NEVER_BY_RULE:
+        group = kind.spec.constraints.group if rule.startswith("group.") else None
+        return Sentence.of(_NEVER_BY_RULE[rule], group=group.name if group else None)
+    if rule is not None and not rule.startswith(_FLAVOR_RULES):
+        return Sentence.of("never.rule", rule=rule)
+    if kind.excluded:
+        return Sentence.of("never.no_other_host")
+    return Sentence.of("never.other")
 
 
 def failure_beside_free_devices(view: QueueView, request: Request, wait: Wait) -> HostFailure | None:
