@@ -48,6 +48,9 @@ SHARE_WITHDRAWN = "config.share-withdrawn"
 Sections = dict[str, dict[str, list[str]]]
 """Values by section and option."""
 
+_Assigned = dict[str, tuple[Setting, list[Entry]]]
+"""Each option that the files set, and its entries in ascending precedence, by the option's lower-case label."""
+
 
 @dataclass(frozen=True)
 class LoadedSettings:
@@ -75,41 +78,88 @@ def load_settings(paths: Sequence[Path]) -> LoadedSettings:
 
 def read_settings(paths: Sequence[Path]) -> LoadedSettings:
     """Load the files like ``load_settings``, but return errors as findings. An invalid option keeps its default."""
-    parsed = [read_entries(path) for path in paths]
-    findings = [result for result in parsed if isinstance(result, Finding)]
-    files = [result for result in parsed if not isinstance(result, Finding)]
-    references = References(entry for file in files for entry in file if not is_ours(entry.path))
-    assigned: dict[str, tuple[Setting, list[Entry]]] = {}  # each option and its entries, by lower-case label
-    set_by_us = {entry.label for file in files for entry in file if is_ours(entry.path)}
+    findings: list[Finding] = []
+    files = _read_files(paths, findings)
+    all_entries = [entry for file in files for entry in file]
+
+    assigned = _assign_entries(files, all_entries, findings)
+    settings = _apply_assigned(Settings(config_files=tuple(paths)), assigned, findings)
+    settings = match_section_case(settings)
+
+    # These checks relate several options, so they need the finished settings.
+    findings += _unused_physnet_sections(settings, assigned)
+    settings = _check_shares(settings, all_entries, findings)
+    for file in files:
+        findings += ignored_restrictions(file, assigned)
+    findings += _unused_keystone_section(settings, assigned)
+
+    return LoadedSettings(
+        settings,
+        warnings=tuple(map(str, findings)),
+        findings=tuple(findings),
+        entries={(setting.group, setting.name): entries for setting, entries in assigned.values()},
+        sections=frozenset(entry.section for entry in all_entries),
+    )
+
+
+def _read_files(paths: Sequence[Path], findings: list[Finding]) -> list[Sequence[Entry]]:
+    """Return the entries of each file that can be read, and report the other files."""
+    files: list[Sequence[Entry]] = []
+    for path in paths:
+        result = read_entries(path)
+        if isinstance(result, Finding):
+            findings.append(result)
+        else:
+            files.append(result)
+    return files
+
+
+def _assign_entries(
+    files: Sequence[Sequence[Entry]], all_entries: Sequence[Entry], findings: list[Finding]
+) -> _Assigned:
+    """Collect the entries of each option from all files, with their references expanded."""
+    references = References(entry for entry in all_entries if not is_ours(entry.path))
+    set_by_us = {entry.label for entry in all_entries if is_ours(entry.path)}
+    assigned: _Assigned = {}
     for file in files:
         for setting, entry in _recognise(file, set_by_us, findings):
             findings += _swallowed(setting, entry)
-            assigned.setdefault(setting.label.lower(), (setting, []))[1].append(_expand(entry, references, findings))
-    settings = Settings(config_files=tuple(paths))
+            _, entries = assigned.setdefault(setting.label.lower(), (setting, []))
+            entries.append(_expand(entry, references, findings))
+    return assigned
+
+
+def _apply_assigned(settings: Settings, assigned: _Assigned, findings: list[Finding]) -> Settings:
+    """Set each valid option, and report the invalid ones."""
     for setting, entries in assigned.values():
         try:
             settings = _apply(settings, setting, entries)
         except ValueError as error:
-            findings.append(
-                Finding("config.value", ERROR, entries[-1].location, str(error), f"write {setting.expects}")
-            )
-    settings = match_section_case(settings)
+            fix = f"write {setting.expects}"
+            findings.append(Finding("config.value", ERROR, entries[-1].location, str(error), fix))
+    return settings
+
+
+def _unused_physnet_sections(settings: Settings, assigned: _Assigned) -> Iterator[Finding]:
     for name in settings.neutron_physnet_sections:
         if name not in settings.neutron_physnets:
-            location = assigned[f"[neutron_physnet_{name}]numa_nodes".lower()][1][-1].location
+            location = _last_location(assigned, f"[neutron_physnet_{name}]numa_nodes")
             cause = f"section [neutron_physnet_{name}] has no effect: {name} is not in [neutron]physnets"
-            findings.append(Finding("config.unused-section", WARNING, location, cause, "add it there"))
-    settings = _check_shares(settings, [entry for file in files for entry in file], findings)
-    for file in files:
-        findings += ignored_restrictions(file, assigned)
+            yield Finding("config.unused-section", WARNING, location, cause, "add it there")
+
+
+def _unused_keystone_section(settings: Settings, assigned: _Assigned) -> Iterator[Finding]:
     if settings.keystone_authtoken_auth_url and settings.auth_strategy != "keystone":
-        location = assigned["[keystone_authtoken]auth_url"][1][-1].location
-        result = ", so every caller is an administrator" if settings.auth_strategy == "none" else ""
-        cause = f"section [keystone_authtoken] has no effect: [api]auth_strategy is {settings.auth_strategy}{result}"
-        findings.append(Finding("config.unused-section", WARNING, location, cause, "set auth_strategy = keystone"))
-    by_option = {(setting.group, setting.name): entries for setting, entries in assigned.values()}
-    sections = frozenset(entry.section for file in files for entry in file)
-    return LoadedSettings(settings, tuple(map(str, findings)), tuple(findings), by_option, sections)
+        location = _last_location(assigned, "[keystone_authtoken]auth_url")
+        cause = f"section [keystone_authtoken] has no effect: [api]auth_strategy is {settings.auth_strategy}"
+        if settings.auth_strategy == "none":
+            cause += ", so every caller is an administrator"
+        yield Finding("config.unused-section", WARNING, location, cause, "set auth_strategy = keystone")
+
+
+def _last_location(assigned: _Assigned, label: str) -> str:
+    _, entries = assigned[label.lower()]
+    return entries[-1].location
 
 
 def _check_shares(settings: Settings, entries: Sequence[Entry], findings: list[Finding]) -> Settings:

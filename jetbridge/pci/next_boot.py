@@ -140,48 +140,88 @@ def _obstacles(cards: Sequence[Card], settings: BootSettings) -> Iterator[Confli
 def _claims_on_other_functions(
     cards: Sequence[Card], settings: BootSettings, host: Host, returned: Sequence[Card]
 ) -> Iterator[Conflict]:
+    """Yield the conflicts of the lines that keep a function from the host, although the binding leaves it there."""
     bound, coming_back = _functions(cards), _functions(returned)
     for claim in settings.claims:
-        address, line = claim.address, claim.line
-        keeps_from_host = claim.module == "none" or not blocks_group(claim.driver)
-        if address in bound or not keeps_from_host:
+        if claim.address in bound or not _keeps_from_host(claim):
             continue
-        waits_for_vfio = claim.by_ids and claim.module == VFIO and not settings.loaders
-        if waits_for_vfio and not cards:  # libvirt loads vfio-pci only after the host's drivers have their devices
-            if address in host.displays and not returned:
-                cause = f"{line} would take the host's display {address} if anything loaded vfio-pci at boot"
-                yield Conflict("boot.claim", line.location, cause, f"before `jetbridge bind`, {line.remedy}")
-            continue
-        if address in coming_back:
-            if not _is_named_with_its_gpu(claim, settings, host):
-                cause = f"{line} can still keep {address} from the host's driver"
-                yield Conflict("boot.claim", line.location, cause, line.remedy)
-            continue
-        driver = host.facts.reports[address]["driver"]
-        # A display without a driver still shows the firmware's framebuffer, which vfio-pci removes.
-        host_has_it = blocks_group(driver) or (not driver and address in host.displays)
-        if not host_has_it:
-            # Nothing changes for this GPU, but the plan of a binding would say that the host keeps it.
-            if cards and (address in host.displays or address in candidates(host.facts.reports)):
-                cause = f"{line} can keep {address} from the host's driver, although that card is not bound"
-                yield Conflict("boot.claim", line.location, cause, _fix_for_spare_device(claim, host))
-            continue
-        takes = f"{line} can take {address} from the host at the next boot"
-        if waits_for_vfio:
-            takes += ", because a binding loads vfio-pci early"
-        uses = [use.text for use in host.facts.usage.get(address, Usage()).uses if use.kind not in GPU_USES]
-        if address in host.displays:
-            fix = line.remedy
-            if refusal(address, host, bound) is None:
-                addresses = " ".join([*(card.address for card in cards), address])
-                fix += f". Or give up the display, by naming {address} too: `jetbridge bind {addresses}`"
-            yield Conflict("boot.display", line.location, f"{takes}. That is the host's display", fix, stops=True)
-        elif uses:
-            # If another line already loads vfio-pci, the host's driver has won that race so far.
-            cause = f"{takes}. The host uses it: {uses[0]}"
-            yield Conflict("boot.in-use", line.location, cause, line.remedy, stops=waits_for_vfio)
-        elif not _is_named_with_its_gpu(claim, settings, host):
-            yield Conflict("boot.claim", line.location, takes, _fix_for_spare_device(claim, host))
+        if _waits_for_vfio(claim, settings) and not cards:
+            # Without a binding, libvirt loads vfio-pci, and only after the host's drivers have their devices.
+            if not returned:
+                yield from _dormant_claim(claim, host)
+        elif claim.address in coming_back:
+            yield from _claim_on_returned_function(claim, settings, host)
+        elif _host_has(claim.address, host):
+            yield from _claim_on_host_function(claim, cards, settings, host)
+        elif cards:
+            yield from _claim_on_unused_function(claim, host)
+
+
+def _keeps_from_host(claim: Claim) -> bool:
+    """The override ``none`` keeps every driver away. Drivers that block no group, such as pci-stub, only hold a device."""
+    return claim.module == "none" or not blocks_group(claim.driver)
+
+
+def _waits_for_vfio(claim: Claim, settings: BootSettings) -> bool:
+    """Return whether the line has no effect so far, because it gives IDs to vfio-pci, which no line loads at boot."""
+    return claim.by_ids and claim.module == VFIO and not settings.loaders
+
+
+def _host_has(address: str, host: Host) -> bool:
+    driver = host.facts.reports[address]["driver"]
+    # A display without a driver still shows the firmware's framebuffer, which vfio-pci removes.
+    shows_framebuffer = not driver and address in host.displays
+    return blocks_group(driver) or shows_framebuffer
+
+
+def _dormant_claim(claim: Claim, host: Host) -> Iterator[Conflict]:
+    address, line = claim.address, claim.line
+    if address in host.displays:
+        cause = f"{line} would take the host's display {address} if anything loaded vfio-pci at boot"
+        yield Conflict("boot.claim", line.location, cause, f"before `jetbridge bind`, {line.remedy}")
+
+
+def _claim_on_returned_function(claim: Claim, settings: BootSettings, host: Host) -> Iterator[Conflict]:
+    if not _is_named_with_its_gpu(claim, settings, host):
+        cause = f"{claim.line} can still keep {claim.address} from the host's driver"
+        yield Conflict("boot.claim", claim.line.location, cause, claim.line.remedy)
+
+
+def _claim_on_unused_function(claim: Claim, host: Host) -> Iterator[Conflict]:
+    """Nothing changes for a GPU that no host driver has, but the plan of a binding would say that the host keeps it."""
+    address, line = claim.address, claim.line
+    if address in host.displays or address in candidates(host.facts.reports):
+        cause = f"{line} can keep {address} from the host's driver, although that card is not bound"
+        yield Conflict("boot.claim", line.location, cause, _fix_for_spare_device(claim, host))
+
+
+def _claim_on_host_function(
+    claim: Claim, cards: Sequence[Card], settings: BootSettings, host: Host
+) -> Iterator[Conflict]:
+    """Judge the loss of a function that the host has now: its display, a device in use, or a spare one."""
+    address, line = claim.address, claim.line
+    binding_activates_line = _waits_for_vfio(claim, settings)
+    takes = f"{line} can take {address} from the host at the next boot"
+    if binding_activates_line:
+        takes += ", because a binding loads vfio-pci early"
+    uses = [use.text for use in host.facts.usage.get(address, Usage()).uses if use.kind not in GPU_USES]
+    if address in host.displays:
+        cause = f"{takes}. That is the host's display"
+        yield Conflict("boot.display", line.location, cause, _fix_for_display(claim, cards, host), stops=True)
+    elif uses:
+        # If another line already loads vfio-pci, the host's driver has won that race so far.
+        cause = f"{takes}. The host uses it: {uses[0]}"
+        yield Conflict("boot.in-use", line.location, cause, line.remedy, stops=binding_activates_line)
+    elif not _is_named_with_its_gpu(claim, settings, host):
+        yield Conflict("boot.claim", line.location, takes, _fix_for_spare_device(claim, host))
+
+
+def _fix_for_display(claim: Claim, cards: Sequence[Card], host: Host) -> str:
+    fix = claim.line.remedy
+    if refusal(claim.address, host, _functions(cards)) is None:
+        addresses = " ".join([*(card.address for card in cards), claim.address])
+        fix += f". Or give up the display, by naming {claim.address} too: `jetbridge bind {addresses}`"
+    return fix
 
 
 def _fix_for_spare_device(claim: Claim, host: Host) -> str:

@@ -34,27 +34,57 @@ class Layout:
 
 def of_request(new: NewServer) -> Layout:
     """Raises ``Invalid``."""
-    for device in new.block_device_mapping_v2 or ():
+    mappings = new.block_device_mapping_v2 or ()
+    for device in mappings:
         _check(device)
-    devices = _with_root_first(new.block_device_mapping_v2 or (), new.imageRef)
-    cds = sorted((each for each in devices if each.is_cd), key=lambda each: (each.boot_index or -1) < 0)
+    devices = _with_root_first(mappings, new.imageRef)
     disks = [each for each in devices if not each.is_cd]
-    scratch = [each for each in disks if _is_scratch(each)]
-    roots = [each for each in disks if each.boots or (each.destination == "local" and not _is_scratch(each))]
-    volumes = [each for each in disks if each.destination == "volume"]
+    layout = Layout(
+        image_id=None,
+        volumes=[each for each in disks if each.destination == "volume"],
+        cds=_cds_in_boot_order(devices),
+        scratch=[each for each in disks if _is_scratch(each)],
+    )
+    return _with_boot_source(layout, _root_among(disks), new.imageRef)
+
+
+def _cds_in_boot_order(devices: Sequence[BlockDevice]) -> list[BlockDevice]:
+    """Return the CDs with a place in the boot order, and then the others. The sort keeps the request's order in each."""
+
+    def has_no_place(cd: BlockDevice) -> bool:
+        # ``_with_root_first`` leaves a CD the index 0 only if it has made that CD the root disk's image.
+        return cd.boot_index is None or cd.boot_index <= 0
+
+    return sorted((each for each in devices if each.is_cd), key=has_no_place)
+
+
+def _root_among(disks: Sequence[BlockDevice]) -> BlockDevice | None:
+    """Return the mapping of the root disk. A local disk from an image is one, even without ``boot_index``."""
+    roots = []
+    for disk in disks:
+        is_local_image = disk.destination == "local" and not _is_scratch(disk)
+        if disk.boots or is_local_image:
+            roots.append(disk)
     if len(roots) > 1:
         raise _invalid(f"{len(roots)} mappings are boot disks. Give one of them boot_index=0, and the others -1")
-    if not roots:
-        if not new.imageRef:
+    return roots[0] if roots else None
+
+
+def _with_boot_source(layout: Layout, root: BlockDevice | None, image_ref: str) -> Layout:
+    """Reconcile the two ways in which a request can name what boots: ``imageRef`` and the root disk's mapping."""
+    if root is None:
+        if not image_ref:
             raise Invalid("Invalid imageRef provided: it is empty. Give the id of an image, or a boot volume.")
-        return Layout(new.imageRef, volumes, cds, scratch)
-    if new.imageRef and roots[0].source_type == "blank":
-        cds.insert(0, BlockDevice(source_type="image", uuid=new.imageRef, device_type="cdrom"))
-    elif new.imageRef and roots[0].uuid != new.imageRef:
-        raise _invalid(f"uuid={roots[0].uuid!r} differs from imageRef={new.imageRef!r}: name one boot disk")
-    if roots[0].destination == "local":
-        return Layout(roots[0].uuid, volumes, cds, scratch, roots[0].volume_size)
-    return Layout(None, volumes, cds, scratch)
+        return replace(layout, image_id=image_ref)
+    if image_ref and root.source_type == "blank":
+        # The image is an installer, which puts a system on the blank volume.
+        installer = BlockDevice(source_type="image", uuid=image_ref, device_type="cdrom")
+        return replace(layout, cds=[installer, *layout.cds])
+    if image_ref and root.uuid != image_ref:
+        raise _invalid(f"uuid={root.uuid!r} differs from imageRef={image_ref!r}: name one boot disk")
+    if root.destination == "local":
+        return replace(layout, image_id=root.uuid, root_gb=root.volume_size)
+    return layout
 
 
 def with_root_size(size_gb: int, flavor: Flavor, image_gb: int) -> Flavor:
