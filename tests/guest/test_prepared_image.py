@@ -128,7 +128,9 @@ def test_the_manuals_pytorch_is_in_shells_and_notebooks(members):
 def test_the_manuals_jobs_have_that_pytorch_and_a_colleague_reads_the_result(machine, members):
     ann = members[0]
     ann.run(line_of(GUIDE, "jetbridge stop"))
-    ann.run(line_of(GUIDE, "jetbridge run"))
+    (ann.home / "mnist").mkdir()
+    (ann.home / "mnist/train.py").write_text("import torch; print(torch.__version__)\n")
+    ann.run(f"cd mnist; {line_of(GUIDE, 'jetbridge run')}")
     ann.run("jetbridge logs train --wait", timeout=1800)
     assert Laptop(machine, "amy", "ann").log_in().run(line_of(GUIDE, "jetbridge logs")) == "0.1\n"
     assert ann.run(line_of(TUTORIAL, "jetbridge run").replace(" vm ", " train "), timeout=1800) == "0.1\n"

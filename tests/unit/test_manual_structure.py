@@ -3,6 +3,8 @@
 import re
 from pathlib import Path
 
+from tests.guest.manual_lines import GUIDE, TUTORIAL
+
 ROOT = Path(__file__).parents[2].resolve()
 DOCS = ROOT / "docs"
 PAGES = sorted(DOCS.rglob("*.md"))
@@ -38,3 +40,13 @@ def test_each_of_the_three_readers_has_a_path_of_at_most_5000_words():
     words = [sum(len(page.read_text().split()) for page in linked(path, DOCS)) for path in paths]
     assert len(words) == 3
     assert max(words) <= 5000, words
+
+
+def test_each_line_that_a_guest_test_takes_from_the_manual_exists():
+    """Those tests take hours, so an edited page would otherwise fail only in the release run."""
+    sources = "".join(file.read_text() for file in (ROOT / "tests/guest").glob("test_*.py"))
+    calls = re.findall(r"""(?:line|command)_of\("?([\w/.-]+)"?, (["'])(.+?)\2\)""", sources)
+    assert calls
+    for page, _, start in calls:
+        path = DOCS / {"GUIDE": GUIDE, "TUTORIAL": TUTORIAL}.get(page, page)
+        assert f"\n    {start}" in path.read_text(), (path, start)
