@@ -1,4 +1,37 @@
-"""Applies a simulated team's operations to a running cloud, and checks the invariants and properties after each one."""
+"""Applies a simulated team's operations to a running cloud, and checks the invariants and properties after each one.
+
+Each site has groups, volumes, quotas, moves, drains, changes of firmware, GPU reports, kills, and restores with
+``jetbridge adopt``. One situation loses a host with its disks, and restores them through ``backups restore --all``,
+with the archives in memory in place of restic (``lost_host.py``, ``repository.py``). Another changes servers and
+volumes after the nightly backup, saves some alone, and loses everything (``lost_machine.py``). It compares the restored
+files with the last archive that held each, without using the restore's dates or plan. Guests panic, and the clock
+jumps. Hosts lose power, get more, fewer or moved cards and other memory, fill their disks, and fail starts on one card
+or all. Periodic passes overlap operations.
+
+Besides the invariants, ``audit`` and the log, the team checks these properties, with its own arithmetic
+(``oracle.py``):
+
+- No device stays free while a request waits that fits it and delays no promise. A request that does not wait starts on
+  the same condition.
+- Admins are told of a GPU that is free for 15 minutes beside a waiter, and no stopped server keeps a lost one
+  (``hardware.py``).
+- A stated duration ends its turn, and is not extended while the first request waits for it (``durations.py``).
+- No member starves: one who has nothing is not passed by an equal request of a colleague who has used more
+  (``fairness.py``).
+- The owner of a reservation that is not at risk can start. Only a fault, or a host that leaves the service, puts one at
+  risk.
+- A host's usage increases only in a workflow that schedules, or that declares what it takes.
+- No preemption or release of an idle server is in vain, unless something failed afterwards.
+- An offered action or a suggested command is accepted, and every server can be stopped and deleted.
+- A disk keeps its firmware, and an owner sees the GPU state that the guest has reported.
+- No job starts twice, at a boot or through SSH, by the hypervisors' journals, and no server outlives its job
+  (``jobs.py``), even after a panic.
+- Every refusal, wait and forced stop has a sentence without the scheduler's terms or another project's names, and its
+  advice is admitted.
+- Each change of a guest or a reservation is told to its owner, unless they caused it. Each action is in one notice,
+  which names its cause. New rules give each owner one notice, with the value.
+- No response to a member names a host. None names another project's users or servers, unless the admin shows names.
+"""
 
 from __future__ import annotations
 

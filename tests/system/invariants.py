@@ -1,4 +1,15 @@
-"""Invariants of a cloud: some hold at all times, others only when no operation is in progress."""
+"""Invariants of a cloud: some hold at all times, others only when no operation is in progress.
+
+- Always: a device has at most one owner. A physical function and its virtual functions are never both assigned.
+- At rest: every request has ended. The database, Placement and the hypervisors agree. Other systems' guests are
+  unchanged.
+- In the hypervisors' journals: no guest gets a device that another guest holds. With a cleaner, no guest gets hardware
+  that another has used, until the cleaner has succeeded on it.
+- With ``markers.py``: the data of a server that nobody deleted or rebuilt is on its disk.
+  After an evacuation or a restore, it may instead be on a disk that ``jetbridge disks`` lists and recovers.
+- With ``volumes.py``: no volume is in two guests. At rest, the rows, the attachments and the guests agree, and each
+  volume has its marker.
+"""
 
 from __future__ import annotations
 

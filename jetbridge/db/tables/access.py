@@ -29,6 +29,7 @@ users = Table(
     Column("invitation_expires", BigInteger),
 )
 
+# Each user's password and project as last seen.
 logins = Table(
     "logins",
     metadata,
@@ -86,6 +87,7 @@ console_tickets = Table(
     Column("port", Integer),  # the guest's TCP port, for a tunnel
 )
 
+# The number of SSH sessions that each API process relays.
 ssh_sessions = Table(
     "ssh_sessions",
     metadata,
@@ -124,6 +126,7 @@ quota_classes = Table(
     Column("hard_limit", Integer, nullable=False),
 )
 
+# Quota that is held until an action ends.
 quota_reservations = Table(
     "quota_reservations",
     metadata,

@@ -68,6 +68,7 @@ images = Table(
     Index("ix_images_created", "created_at", "id"),
 )
 
+# The image IDs that cannot be used again.
 deleted_images = Table("deleted_images", metadata, Column("id", short_text(36), primary_key=True))
 
 imported_images = Table(

@@ -81,6 +81,7 @@ routed_network = Table(
     Column("revision", BigInteger, nullable=False),
 )
 
+# The routed network's last 1,000 to 2,000 changes.
 routed_changes = Table(
     "routed_changes",
     metadata,
@@ -89,6 +90,7 @@ routed_changes = Table(
     Column("subject", short_text(36), nullable=False),
 )
 
+# The fixed and floating IPs of the routed network that are held for their last project.
 freed_addresses = Table(
     "freed_addresses",
     metadata,

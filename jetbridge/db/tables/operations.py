@@ -120,6 +120,7 @@ spans = Table(
 
 locks = Table("locks", metadata, Column("name", short_text(300), primary_key=True))
 
+# The transactions of the last hour on PostgreSQL or MariaDB, to detect a commit after a lost connection.
 commits = Table(
     "commits",
     metadata,

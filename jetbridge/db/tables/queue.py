@@ -21,6 +21,7 @@ queue_entries = Table(
     Column("protected_at", moment()),  # when a smaller request first overtook it
 )
 
+# The servers without a time limit whose owner was told that another person waits.
 wanted_servers = Table(
     "wanted_servers",
     metadata,
