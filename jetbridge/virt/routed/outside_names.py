@@ -1,8 +1,4 @@
-"""Finds the machine that a short name means on the host, for a guest that may also have a server of that name.
-
-The answer for ``node2.lab.example.org`` counts as a wildcard's if an unused name in ``lab.example.org`` gets the same
-answer, and an unused name under ``node2.lab.example.org`` resolves too.
-"""
+"""Finds the machine that a short name means on the host, for a guest that may also have a server of that name."""
 
 from __future__ import annotations
 
