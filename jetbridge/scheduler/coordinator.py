@@ -1,6 +1,13 @@
 """Runs ``select_destinations`` for concurrent boots and moves, and retries refusals that may be temporary.
 
 A pending server has been scheduled, but has not yet claimed its resources on the host.
+
+A refusal is retried if the request would fit without:
+
+- pending servers, whose devices are not in Placement. The claims then decide, unless a request for several servers is
+  involved;
+- requests that still wait for Placement. It waits for their result, up to three times;
+- servers that are being deleted. It waits for the deletes.
 """
 
 from __future__ import annotations

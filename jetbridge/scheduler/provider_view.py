@@ -1,6 +1,8 @@
 """A cached copy of Placement's providers, for the facts that the database lacks.
 
 Those are the devices of an external Cyborg, and the traits that operators set on cards.
+
+The copy is read again when it is old, and before a refusal. In a large cloud, the latter happens at most once a minute.
 """
 
 from __future__ import annotations
