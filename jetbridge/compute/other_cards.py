@@ -2,6 +2,8 @@
 
 Only the cards change. The claim keeps its disks and its number of devices, so the queue and the quota are not involved.
 The failed card may be unusable, so the claim gets no card that a reservation needs.
+Of several cards, those that the error names are exchanged. If it names none, as many as possible are. The guest follows
+its new cards to another NUMA node, unless one of its PCI devices stays.
 The attempts are recorded in ``Details.failed_starts``. If the host has no card that works, the step fails with the last error.
 """
 

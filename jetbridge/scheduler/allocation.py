@@ -3,8 +3,7 @@
 Placement searches the whole fleet even for a query about one host. The scheduler therefore first chooses providers from
 the database, and Placement checks their capacity when the allocation is written. Only if that fails is it queried.
 
-Moves, aggregates and operators' traits need its answers for the host too. After three refused hosts, one query for each
-group about all hosts rules out the rest.
+Moves, aggregates and operators' traits always need its answers for the host.
 """
 
 from __future__ import annotations

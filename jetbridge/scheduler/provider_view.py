@@ -2,7 +2,7 @@
 
 Those are the devices of an external Cyborg, and the traits that operators set on cards.
 
-The copy is read again when it is old, and before a refusal. In a large cloud, the latter happens at most once a minute.
+The copy is read again when it is old, and before a refusal.
 """
 
 from __future__ import annotations

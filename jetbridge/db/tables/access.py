@@ -39,6 +39,8 @@ logins = Table(
     Column("serial", short_text(32), nullable=False),
 )
 
+# Present and former users and projects. `project_id` is a user's last. Key pairs from before `keys_since` are never
+# preselected.
 known_names = Table(
     "known_names",
     metadata,
@@ -63,6 +65,8 @@ application_credentials = Table(
     Column("expires_at", moment()),
 )
 
+# The secrets that a restore must not revive. `secret` is the SHA-256 of the hash, and `replacement` the current hash, or
+# null after a removal. A row is `pending` if a restore has carried it over, and it has yet to be applied.
 # `jetbridge restore` also creates this table in backups of earlier schemas, before any migration runs on them.
 ended_access = Table(
     "ended_access",

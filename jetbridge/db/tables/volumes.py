@@ -44,6 +44,8 @@ volume_attachments = Table(
     Column("attached_at", moment()),
 )
 
+# The copies of local volumes that a move is making or has left. `role` is incoming, current, kept, released or
+# superseded. `version` is that of the valid file, while both are equal.
 volume_copies = Table(
     "volume_copies",
     metadata,
