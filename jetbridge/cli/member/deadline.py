@@ -81,23 +81,31 @@ def deadline(
         durations.check(_unless_none(duration))
     client = service.connect()
     if not server:
-        found, argument = client.servers.deadlines(), None
-    else:
-        uuid, argument = _resolve(client, server, extend, duration if limit is None else limit, yes=yes)
-        found = [_changed(client, uuid, extend, duration, limit)]
+        _list_all(client, as_json)
+        return
+
+    new_limit = duration if limit is None else limit
+    uuid, argument = _resolve(client, server, extend, new_limit, yes=yes)
+    view = _changed(client, uuid, extend, duration, limit)
     if as_json:
-        print_json(found[0] if server else found)
-        return
-    _print(client, found, server, argument)
+        print_json(view)
+    elif view["deadline"] is None and view.get("duration_seconds"):  # the turn has not begun
+        _print_requested(client, view)
+    else:
+        _print_table(client, [view], empty=f"no time limit is running for server {server}")
+        _print_notes(view, argument)
 
 
-def _print(client: Client, found: list[DeadlineView], server: str | None, argument: str | None) -> None:
-    if server and found[0]["deadline"] is None and found[0].get("duration_seconds"):
-        _print_requested(client, found[0])
+def _list_all(client: Client, as_json: bool) -> None:
+    from jetbridge.cli.shared.output import print_json
+
+    found = client.servers.deadlines()
+    if as_json:
+        print_json(found)
         return
-    _print_table(client, found, server)
-    for one in found:
-        _print_notes(one, argument)
+    _print_table(client, found, empty="no server has a running time limit")
+    for view in found:
+        _print_notes(view, None)
 
 
 def _check(server: str | None, options: list[str]) -> None:
@@ -108,9 +116,12 @@ def _check(server: str | None, options: list[str]) -> None:
 
 
 def _resolve(client: Client, server: str, extend: str | None, new_limit: str | None, *, yes: bool) -> Resolved:
+    """Find the server, and ask for consent if the change affects a colleague or may interrupt a job."""
     if new_limit is None:
-        return resolve(client, server, Others.READ if extend is None else Others.CHANGE, yes=yes)
-    found, effect = look_up(client, server, Others.CHANGE), NO_EFFECT
+        access = Others.READ if extend is None else Others.CHANGE
+        return resolve(client, server, access, yes=yes)
+    found = look_up(client, server, Others.CHANGE)
+    effect = NO_EFFECT
     if _ends_sooner(client, found.id, new_limit):
         effect = JobEffect("It is interrupted if it still runs at the new deadline")
     require_consent(client, [found.id], yes=yes, job_effect=effect)
@@ -132,7 +143,9 @@ def _changed(client: Client, uuid: str, extend: str | None, duration: str | None
     if duration is not None:
         durations.require_support(client, uuid, duration)
         return client.servers.set_duration(uuid, _unless_none(duration))
-    return client.servers.deadline(uuid) if extend is None else client.servers.extend(uuid, extend)
+    if extend is not None:
+        return client.servers.extend(uuid, extend)
+    return client.servers.deadline(uuid)
 
 
 def _unless_none(text: str) -> str | None:
@@ -152,7 +165,7 @@ def _print_requested(client: Client, view: DeadlineView) -> None:
             note(said(server["sentence"]))
 
 
-def _print_table(client: Client, found: list[DeadlineView], server: str | None) -> None:
+def _print_table(client: Client, found: list[DeadlineView], *, empty: str) -> None:
     from jetbridge.model.time_limit import format_duration
 
     rows = [
@@ -166,7 +179,6 @@ def _print_table(client: Client, found: list[DeadlineView], server: str | None) 
         for one in found
         if one["deadline"]
     ]
-    empty = f"no time limit is running for server {server}" if server else "no server has a running time limit"
     columns = ("SERVER", "DEADLINE", "LEFT", "EXTENDABLE UNTIL", "ID")
     print_with_owners(client, columns, rows, [row[-1] for row in rows], empty=empty, optional=("ID",))
 
@@ -182,7 +194,8 @@ def _print_notes(view: DeadlineView, argument: str | None) -> None:
     if argument and end and view["latest"] == end:
         again = command_for("start", argument)
         note(f"only an admin can extend this turn. Afterwards the files stay, and `{again}` asks for a new turn")
-    if (reserved := view["reservation_end"]) and reserved == stop_time(view) != end:
+    reserved = view["reservation_end"]
+    if reserved and reserved == stop_time(view) and reserved != end:  # it ends before the deadline in the table
         note(
             f"server {view['name']} stops at {local_time(reserved)}, with its reservation. See `jetbridge reservation change`"
         )

@@ -74,35 +74,73 @@ def login(
     """
     clouds = OwnClouds.find()
     entries = clouds.entries()  # fails before the invitation is used up
-    base, invitation = _parse_target(target) if target and target != "-" else read_pasted("Invitation", _parse_target)
+    wanted_name = cloud or DEFAULT_CLOUD
+    base, invitation = _read_target(target)
     pinned = _fingerprint(base, invitation, fingerprint)
-    stored_entry = {} if invitation or pinned else _mapping(entries.get(cloud or DEFAULT_CLOUD))
-    if base.startswith("http:") and not is_local(urlsplit(base).hostname or ""):
-        warn(f"{base} has no TLS, so your password crosses the network unencrypted")
-    ca_file = _pinned_authority(base, pinned, clouds) if pinned else stored_entry.get("cacert")
+    _warn_of_plain_http(base)
+
+    # An invitation or a fingerprint may be of another installation, which must not get the stored password.
+    stored_entry: Mapping[str, Any] = {}
+    if invitation is None and pinned is None:
+        stored_entry = _mapping(entries.get(wanted_name))
+
+    ca_file = _authority_file(base, pinned, stored_entry, clouds)
     with closing(Client(base, verify=ca_file or os.environ.get("OS_CACERT") or True)) as client:
         if invitation and not user:
             name, project, password = _redeem(client, invitation, password_stdin)
         else:
             name, project, password = _log_in(client, user, stored_entry, password_stdin)
+
     entry = _entry(base, name, project, password, ca_file)
-    cloud_name = _free_name(entries, cloud or DEFAULT_CLOUD, entry)
+    cloud_name = _free_name(entries, wanted_name, entry)
     earlier = _mapping(entries.get(cloud_name))
-    if earlier:
-        entry[ORIGIN] = clouds.origin_of(earlier) or UPDATED
-    else:
-        entry[ORIGIN] = CREATED
-    if earlier.get("verify") is False:
-        entry["verify"] = True
-    if invitation and not ca_file and earlier.get("cacert"):
-        entry["cacert"] = None  # the service has changed to a public authority
-    if SYSTEM_CLOUDS.exists() and not clouds.path.exists():
-        warn(f"`openstack` reads only the first clouds.yaml that it finds, so {clouds.path} hides {SYSTEM_CLOUDS}")
-    clouds.update(cloud_name, entry)
+    _store(clouds, cloud_name, entry, earlier, is_invited=invitation is not None)
+
     if as_json:
         print_json({"cloud": cloud_name, "file": str(clouds.path), "url": base, "user": name, "project": project})
         return
     typer.echo(f"logged in as {name} of project {project}; the cloud {cloud_name} is in {clouds.path}")
+    _print_next_steps(base, cloud_name, clouds)
+
+
+def _read_target(target: str | None) -> tuple[str, Invitation | None]:
+    if not target or target == "-":
+        return read_pasted("Invitation", _parse_target)
+    return _parse_target(target)
+
+
+def _warn_of_plain_http(base: str) -> None:
+    if base.startswith("http:") and not is_local(urlsplit(base).hostname or ""):
+        warn(f"{base} has no TLS, so your password crosses the network unencrypted")
+
+
+def _authority_file(
+    base: str, fingerprint: str | None, stored_entry: Mapping[str, Any], clouds: OwnClouds
+) -> str | None:
+    """Return the file of the service's own certificate authority, or None if none is known."""
+    if fingerprint:
+        return _pinned_authority(base, fingerprint, clouds)
+    return stored_entry.get("cacert")
+
+
+def _store(
+    clouds: OwnClouds, cloud_name: str, entry: dict[str, Any], earlier: Mapping[str, Any], *, is_invited: bool
+) -> None:
+    """Write ``entry`` over the ``earlier`` one of this name. The fields that it does not set stay."""
+    if earlier:
+        entry[ORIGIN] = clouds.origin_of(earlier) or UPDATED
+    else:
+        entry[ORIGIN] = CREATED
+    if earlier.get("verify") is False:  # this login has checked the certificate, so later commands can too
+        entry["verify"] = True
+    if is_invited and "cacert" not in entry and earlier.get("cacert"):
+        entry["cacert"] = None  # the service has changed to a public authority
+    if SYSTEM_CLOUDS.exists() and not clouds.path.exists():
+        warn(f"`openstack` reads only the first clouds.yaml that it finds, so {clouds.path} hides {SYSTEM_CLOUDS}")
+    clouds.update(cloud_name, entry)
+
+
+def _print_next_steps(base: str, cloud_name: str, clouds: OwnClouds) -> None:
     typer.echo(f"The web console is at {base}/ui/.")
     if _is_selected(cloud_name, clouds):
         typer.echo("Next, create a server with a GPU:")
@@ -196,12 +234,9 @@ def _log_in(
         token = client.identity.authenticate(name, password)
         return name, token["project"]["name"], password
 
-    # The stored password goes only to a service whose certificate authority an invitation has pinned.
-    is_pinned = client.base.startswith("https:") and Path(stored_entry.get("cacert") or "").name.startswith(
-        "jetbridge-"
-    )
-    if is_pinned and not from_stdin and name == auth.get("username") and "password" in auth:
-        with suppress(CliError):
+    is_stored = name == auth.get("username") and "password" in auth
+    if is_stored and not from_stdin and _has_pinned_authority(client.base, stored_entry):
+        with suppress(CliError):  # the password may have changed
             return attempt(str(auth["password"]))
     client.identity.authority()  # report a wrong address or certificate before asking for the password
     try:
@@ -212,6 +247,12 @@ def _log_in(
                 f"{client.base} refused the password of {name!r}. Retry, or ask for a new invitation"
             ) from None
         raise
+
+
+def _has_pinned_authority(base: str, stored_entry: Mapping[str, Any]) -> bool:
+    """The stored password goes only to a service whose certificate authority an invitation has pinned."""
+    ca_file = Path(stored_entry.get("cacert") or "")
+    return base.startswith("https:") and ca_file.name.startswith("jetbridge-")
 
 
 def _entry(base: str, user: str, project: str, password: str, ca_file: str | None) -> dict[str, Any]:
