@@ -8,6 +8,7 @@ from jetbridge.views.devices import DeviceHealth, DeviceView
 from jetbridge.views.holdings import HoldingView
 from jetbridge.views.hosts import HostFacts
 from jetbridge.views.space import SpaceSummary
+from jetbridge.views.states import FleetHostState, DeviceCondition
 
 
 class DeviceStateCounts(TypedDict):
@@ -28,8 +29,7 @@ class ModelCount(TypedDict):
 
 
 class FleetHost(HostFacts):
-    state: str
-    """One of up, down and disabled."""
+    state: FleetHostState
     devices: list[ModelCount]
 
 
@@ -56,7 +56,7 @@ class HostOtherDevice(ModelCount):
 
     holders: list[HoldingView]
     health: NotRequired[DeviceHealth | None]
-    condition: NotRequired[str]
+    condition: NotRequired[DeviceCondition]
 
 
 class HostNumaNode(TypedDict):
@@ -66,7 +66,6 @@ class HostNumaNode(TypedDict):
 
 
 class HostDetails(HostFacts):
-    state: str
-    """One of up, down and disabled."""
+    state: FleetHostState
     devices: list[HostPciDevice | HostOtherDevice]
     numa_nodes: list[HostNumaNode]

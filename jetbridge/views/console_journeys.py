@@ -3,6 +3,7 @@
 from typing_extensions import TypedDict
 
 from jetbridge.views.journeys import SpanView
+from jetbridge.views.states import RequestOutcome
 
 
 class ServerRequestView(TypedDict):
@@ -14,8 +15,7 @@ class ServerRequestView(TypedDict):
     server_name: str
     started_at: str
     finished_at: str | None
-    outcome: str
-    """One of running, succeeded and failed."""
+    outcome: RequestOutcome
 
 
 class ServerRequestList(TypedDict):

@@ -3,6 +3,7 @@
 from typing import Literal
 
 from typing_extensions import TypedDict
+from jetbridge.views.states import CleaningState, DeviceStatusName, DeviceCondition
 
 DevType = Literal["type-PCI", "type-PF", "type-VF", "vdpa"]
 PartitionState = Literal["free", "assigned", "active", "blocked"]
@@ -17,8 +18,8 @@ class DeviceHealth(TypedDict):
 
 
 class CleaningView(TypedDict):
-    state: str
-    """running, done, failed, or cut if the cleaner was interrupted."""
+    state: CleaningState
+    """``cut`` if the cleaner was interrupted."""
     command: str | None
     started_at: str
     exit_code: int | None
@@ -45,10 +46,8 @@ class DeviceView(TypedDict):
     product_name: str | None
     dev_type: DevType
     numa_node: int | None
-    status: Literal["available", "claimed", "allocated", "unclaimable", "unavailable", "removed", "deleted"]
-    condition: Literal[
-        "ok", "cleaning", "held", "accelerator", "unknown", "lost", "disabled", "quarantined", "unusable"
-    ]
+    status: DeviceStatusName
+    condition: DeviceCondition
     """A device is offered only if this is ok."""
     parent_addr: str | None
     instance_uuid: str | None

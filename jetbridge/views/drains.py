@@ -3,6 +3,7 @@
 from typing import Literal
 
 from typing_extensions import TypedDict
+from jetbridge.views.states import MoveState
 
 
 class PlannedMove(TypedDict):
@@ -38,7 +39,7 @@ class DrainPlan(TypedDict):
 
 
 class MoveProgress(TypedDict):
-    state: Literal["blocked", "waiting", "moving", "confirming", "moved", "skipped", "failed", "cancelled"]
+    state: MoveState
     moved: bool
     progress: int | None
     """In percent, while it moves."""

@@ -1,33 +1,36 @@
 """What a server's guest reports: its readiness, its GPUs and its recipes."""
 
 from typing_extensions import TypedDict
+from jetbridge.views.states import GpuStateName, RecipeState, ReadinessState
 
 
-class GuestStatus(TypedDict):
+class GuestCause(TypedDict):
     """``code`` names the cause, for programs. ``message`` has the cause and the next step."""
 
-    state: str
     code: str
     message: str
 
 
-class GuestGpu(GuestStatus):
-    """``state`` is ``ready``, ``no_driver``, ``unusable`` or ``unknown``."""
+class GuestStatus(GuestCause):
+    state: ReadinessState
 
+
+class GuestGpu(GuestCause):
+    state: GpuStateName
     product_name: str
     guest_address: str | None
     driver: str | None
 
 
-class GuestGpus(GuestStatus):
+class GuestGpus(GuestCause):
     """The status is that of the worst GPU."""
 
+    state: GpuStateName
     gpus: list[GuestGpu]
 
 
-class GuestRecipe(GuestStatus):
-    """``state`` is ``pending``, ``running``, ``done``, ``skipped``, ``failed`` or ``not_run``."""
-
+class GuestRecipe(GuestCause):
+    state: RecipeState
     name: str
     title: str
 
@@ -42,7 +45,6 @@ class GuestState(TypedDict):
     """Null for a server without GPUs."""
     recipes: list[GuestRecipe]
     readiness: GuestStatus
-    """Its state is ``off``, ``starting``, ``installing``, ``ready``, ``failed`` or ``unknown``."""
     cuda_version: str | None
     pytorch_install: str | None
     """A command for the guest."""

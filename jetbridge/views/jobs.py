@@ -1,12 +1,12 @@
 """A server's latest job."""
 
 from typing_extensions import TypedDict
+from jetbridge.views.states import JobStateName
 
 
 class JobView(TypedDict):
     id: str
-    state: str
-    """``queued``, ``starting``, ``running``, ``succeeded``, ``failed``, ``interrupted``, ``not_run`` or ``unknown``."""
+    state: JobStateName
     ended: bool
     holds_server: bool
     """True until the job has ended and its server has been stopped. Only then can the next job be submitted."""

@@ -3,6 +3,7 @@
 from typing_extensions import TypedDict
 
 from jetbridge.views.sentences import SentenceView
+from jetbridge.views.states import QueueState
 
 
 class QueueEntryView(TypedDict):
@@ -17,7 +18,7 @@ class QueueEntryView(TypedDict):
     action: str
     devices: int
     position: int | None
-    state: str
+    state: QueueState
     """``waiting``, or ``starting`` once it has its devices and no position."""
     reason: str
     """The detail of the ``sentence``."""

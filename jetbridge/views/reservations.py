@@ -3,6 +3,7 @@
 from typing import NotRequired
 
 from typing_extensions import TypedDict
+from jetbridge.views.states import ReservationStatus
 
 
 class IdAndName(TypedDict):
@@ -25,8 +26,7 @@ class ReservationView(TypedDict):
     """When its servers can start. Later than ``start`` if the devices must be handed over first."""
     stop: str
     """When its servers are stopped, at or before ``end``."""
-    status: str
-    """One of scheduled, active, ended and cancelled."""
+    status: ReservationStatus
     at_risk: bool
     missing: int
     """The number of its servers for which no host has room."""

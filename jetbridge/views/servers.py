@@ -8,6 +8,7 @@ from jetbridge.views.guests import GuestState
 from jetbridge.views.jobs import JobView
 from jetbridge.views.load import LoadSummary
 from jetbridge.views.sentences import SentenceView
+from jetbridge.views.states import DeviceStatusName, LoginStateName, VmStateName, TaskStateName, PowerStateName, FootprintName, CopyState
 
 
 class ServerPciDevice(TypedDict):
@@ -16,7 +17,7 @@ class ServerPciDevice(TypedDict):
     product_id: str
     dev_type: str
     numa_node: int | None
-    status: str
+    status: DeviceStatusName
     request_id: str | None
     product_name: str
     held_as: str
@@ -46,9 +47,9 @@ class ServerDevices(TypedDict):
 
 
 class LoginOfferView(TypedDict):
-    """The last new key or password. ``state`` is ``offered``, ``applied`` or ``not_taken``."""
+    """The last new key or password."""
 
-    state: str
+    state: LoginStateName
     delivered: bool
     """Whether the guest was started with the offer."""
     key_name: str | None
@@ -69,21 +70,21 @@ class ServerView(ServerDevices, ServerLocation, LoadSummary, GuestState):
     id: str
     name: str
     project_id: str
-    vm_state: str
-    task_state: str | None
-    power_state: str
+    vm_state: VmStateName
+    task_state: TaskStateName | None
+    power_state: PowerStateName
     flavor: str
     image_id: str | None
     created_at: str | None
     fault: str | None
-    footprint: str
+    footprint: FootprintName
     """What it holds on its host: ``full``, ``without_gpus``, or ``disks_only`` once it is released."""
     hardware_version: int
     progress: int
     """The percentage of its ``copy``."""
     rescue_image_id: str | None
     login: LoginOfferView | None
-    copy: str | None
+    copy: CopyState | None
     """``waiting`` or ``running`` for a copy of its disks, and ``volumes`` for one of a volume."""
     sentence: SentenceView | None
     """Why it waits, is stopped or has failed."""

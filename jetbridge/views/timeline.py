@@ -3,6 +3,7 @@
 from typing import Literal
 
 from typing_extensions import TypedDict
+from jetbridge.views.states import FleetDeviceState
 
 
 class TimelineParty(TypedDict):
@@ -34,7 +35,7 @@ class TimelineCard(TypedDict):
     host: str | None
     """Null, like ``address``, unless the caller may list hosts."""
     address: str | None
-    state: str
+    state: FleetDeviceState
     """As on the fleet page."""
     past: list[TimelineTurn]
     holder: TimelineTurn | None

@@ -3,6 +3,7 @@
 from typing import Literal
 
 from typing_extensions import TypedDict
+from jetbridge.views.states import VmStateName
 
 
 class OwnedResource(TypedDict):
@@ -15,7 +16,7 @@ class OwnedResource(TypedDict):
 
 
 class OwnedServer(OwnedResource):
-    state: str
+    state: Literal["waiting", VmStateName]
     """``waiting`` in the queue, or else its ``vm_state``."""
     gpus: int
     """The GPUs, vGPUs and accelerators that it holds now."""

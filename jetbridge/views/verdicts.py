@@ -4,6 +4,7 @@ from typing_extensions import TypedDict
 
 from jetbridge.views.guests import GuestState
 from jetbridge.views.sentences import SentenceView
+from jetbridge.views.states import VmStateName
 
 
 class VerdictView(TypedDict):
@@ -36,7 +37,7 @@ class ServerExplanation(GuestState):
     name: str
     user: str
     """The owner's name."""
-    vm_state: str
+    vm_state: VmStateName
     host: str | None
     sentence: SentenceView | None
     fault: str | None
