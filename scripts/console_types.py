@@ -39,7 +39,7 @@ def type_of(schema: Schema, used: set[str]) -> str:
             return name
         case {"anyOf": alternatives}:
             return " | ".join(dict.fromkeys(type_of(each, used) for each in alternatives))
-        case {"enum": values}:
+        case {"x-extensible-enum": values}:  # the console comes with its service, so it knows them all
             return " | ".join(map(json.dumps, values))
         case {"const": value}:
             return json.dumps(value)

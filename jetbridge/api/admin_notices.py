@@ -142,7 +142,7 @@ class FaultWatch:
         """A card's other functions inherit its problem, so only the first address with each problem counts."""
         seen = set()
         for host, address, problem in device_health.listing(conn):
-            if problem.condition == Condition.QUARANTINED and (host, problem) not in seen:
+            if problem.condition == Condition.QUARANTINED.value and (host, problem) not in seen:
                 seen.add((host, problem))
                 fields = {"host": host, "address": address, "detail": problem.text.rstrip(".")}
                 yield Fault(f"{address} of {host}", Sentence("fault.card_quarantined", fields))

@@ -76,9 +76,21 @@ def _add_views(app: FastAPI, document: dict[str, Any]) -> None:
     all_views: Any = GenericAlias(tuple, tuple(views))
     together = TypeAdapter(all_views, config=ConfigDict(use_attribute_docstrings=True))
     generated = together.json_schema(mode="serialization", ref_template="#/components/schemas/{model}")
+    _open_enums(generated)
     for content, schema in zip(contents, generated.get("prefixItems", ()), strict=True):
         content["schema"] = schema
     document["components"]["schemas"].update(generated.get("$defs", {}))
+
+
+def _open_enums(schema: Any) -> None:
+    """A newer service may add a state or another value to a result, and a generated client would refuse it in an ``enum``."""
+    if isinstance(schema, dict):
+        if isinstance(schema.get("enum"), list):
+            schema["x-extensible-enum"] = schema.pop("enum")
+        schema = list(schema.values())
+    if isinstance(schema, list):
+        for part in schema:
+            _open_enums(part)
 
 
 def _add_policy_rules(app: FastAPI, paths: dict[str, Any]) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Protocol, TypeVar
+from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar
 
 from jetbridge.client.errors import NOT_FOUND, ClientError
 from jetbridge.client.polling import polls
@@ -12,12 +12,14 @@ from jetbridge.client.polling import polls
 if TYPE_CHECKING:
     from jetbridge.views.queue import QueueEntryView
     from jetbridge.views.servers import ServerDetail, ServerView
+    from jetbridge.views.states import ReadinessState, VmStateName
 
 T = TypeVar("T")
 
-SHELVED = "shelved_offloaded"
-BOOTING = ("starting", "installing")
+SHELVED: Final = "shelved_offloaded"
+BOOTING: tuple[ReadinessState, ...] = ("starting", "installing")
 """The states of a server's ``readiness`` that pass by themselves."""
+_OFF: tuple[VmStateName, ...] = ("stopped", SHELVED)
 _STARTS = ("os-start", "jetbridge:start", "jetbridge:startOnHost")
 
 
@@ -180,7 +182,7 @@ def has_settled(server: ServerDetail, request_id: str | None = None) -> bool:
 
 
 def is_off(server: ServerView) -> bool:
-    return server["vm_state"] in ("stopped", SHELVED)
+    return server["vm_state"] in _OFF
 
 
 def holds_resources(server: ServerView) -> bool:

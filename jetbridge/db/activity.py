@@ -10,6 +10,7 @@ from sqlalchemy.engine import Connection
 
 from jetbridge.db.tables import instance_actions, instance_actions_events, instance_faults, instances, spans
 from jetbridge.model.workflow import WAIT_EVENT
+from jetbridge.views.states import RequestOutcome
 
 RUNNING, SUCCEEDED, FAILED = "running", "succeeded", "failed"
 
@@ -33,7 +34,7 @@ class ServerRequest:
     server_name: str
     started_at: datetime
     finished_at: datetime | None
-    outcome: str
+    outcome: RequestOutcome
 
 
 def requests(

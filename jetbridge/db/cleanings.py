@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
+from typing import Any, Final
 
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.tables import device_cleanings
+from jetbridge.views.states import CleaningState
 
 _t = device_cleanings.c
 
@@ -22,7 +23,10 @@ _LAST = sa.select(device_cleanings).where(
     )
 )
 
-RUNNING, DONE, FAILED, INTERRUPTED = "running", "done", "failed", "cut"
+RUNNING: Final = "running"
+DONE: Final = "done"
+FAILED: Final = "failed"
+INTERRUPTED: Final = "cut"
 """``INTERRUPTED`` means that the process that ran the cleaner died."""
 
 
@@ -36,7 +40,7 @@ class Cleaning:
 
     compute_node_id: int
     address: str
-    state: str
+    state: CleaningState
     started_at: datetime
     id: int = 0
     instance_uuid: str | None = None

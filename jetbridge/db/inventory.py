@@ -14,15 +14,17 @@ from jetbridge.db import services
 from jetbridge.db.holdings import PCI
 from jetbridge.db.kinds import FREE, KINDS, OFFLINE, DeviceGroup
 from jetbridge.db.tables import compute_nodes
+from jetbridge.views.states import FleetHostState
 
-UP, DOWN, DISABLED = HOST_STATES = ("up", "down", "disabled")
+HOST_STATES: tuple[FleetHostState, ...] = ("up", "down", "disabled")
+UP, DOWN, DISABLED = HOST_STATES
 
 
 @dataclass
 class HostInventory:
     id: int
     name: str
-    state: str
+    state: FleetHostState
     devices: Counter[DeviceGroup] = field(default_factory=Counter)
 
 

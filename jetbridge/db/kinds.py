@@ -27,10 +27,12 @@ from jetbridge.pci.lost_cards import CardUse
 from jetbridge.pci.problem import DISABLED, LOST_CODES, Problem, problem_from_text
 from jetbridge.pci.used import is_drive
 from jetbridge.views.servers import ServerDevices, ServerPciDevice
+from jetbridge.views.states import FleetDeviceState
 
-FREE, USED, BLOCKED, CLEANING, FAULTY, OFFLINE = STATES = ("free", "used", "blocked", "cleaning", "faulty", "offline")
+STATES: tuple[FleetDeviceState, ...] = ("free", "used", "blocked", "cleaning", "faulty", "offline")
 """Blocked: a related function is in use. Faulty: also a lost one that a server holds.
 Offline: the device or its host is disabled, or the host is down."""
+FREE, USED, BLOCKED, CLEANING, FAULTY, OFFLINE = STATES
 
 _n, _p, _health = tables.compute_nodes.c, tables.placement_providers.c, tables.device_health.c
 _d, _c, _v = tables.pci_devices.c, tables.vgpu_cards.c, tables.vgpus.c
@@ -42,7 +44,7 @@ class DeviceGroup(NamedTuple):
 
     kind: str
     model: str
-    state: str
+    state: FleetDeviceState
     address: str = ""
 
 

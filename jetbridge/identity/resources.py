@@ -136,8 +136,11 @@ def view(conn: Connection, people: People, found: Resources) -> UserResources:
         return {"id": key, "name": name or "", "project": project, "project_id": project_id, "left_behind": left_behind}
 
     def server_view(server: Server) -> OwnedServer:
-        state = "waiting" if server.uuid in waiting else server.vm_state.value
-        return {**owned(server.uuid, server.display_name, server.project_id), "state": state, "gpus": gpus[server.uuid]}
+        return {
+            **owned(server.uuid, server.display_name, server.project_id),
+            "state": "waiting" if server.uuid in waiting else server.vm_state.value,
+            "gpus": gpus[server.uuid],
+        }
 
     return {
         "id": found.user_id,

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any
 
-MoveState = Literal["blocked", "waiting", "moving", "confirming", "moved", "skipped", "failed", "cancelled"]
+from jetbridge.views import states
+
+MoveState = states.MoveState
 AWAITS_JOB = "It moves when its job has ended."
 
 

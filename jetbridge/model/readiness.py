@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import NamedTuple
+from typing import Generic, NamedTuple, TypeVar
 
 from jetbridge.model import gpu_state, kernel_panic, rocm
 from jetbridge.model.cuda import Compute, compute_of
@@ -26,12 +26,15 @@ from jetbridge.model.recipe_report import (
 )
 from jetbridge.model.recipes import GPU_DRIVER, JUPYTER_UNIT, NVIDIA, RECIPES, RECIPES_KEY, SCRIPT, requested
 from jetbridge.model.server import PowerState, Server, VmState
+from jetbridge.views.states import ReadinessState, RecipeState
+
+_State = TypeVar("_State", RecipeState, ReadinessState)
 
 
-class Status(NamedTuple):
+class Status(NamedTuple, Generic[_State]):
     """``code`` names the cause, for programs. ``message`` is the cause and the next step."""
 
-    state: str
+    state: _State
     code: str
     message: str
 
@@ -43,7 +46,7 @@ _REPOSITORY_FAULTS = {
     "vendor-key": "NVIDIA's repository is not signed with the key that Jetbridge trusts.",
     "vendor-packages": "NVIDIA's repository lacks the packages that Jetbridge expects.",
 }
-_RESULTS = {
+_RESULTS: dict[str, tuple[RecipeState, str]] = {
     "next-start": ("pending", "The {title} recipe runs at the server's next start."),
     "waiting": ("pending", "The {title} recipe runs when the guest has booted and its user data has run."),
     "running": ("running", "The {title} recipe is running. If it must install packages, that takes some minutes."),
@@ -220,17 +223,21 @@ _FAULTS_WHILE_OFF = {
     ),
 }
 
-_OFF = Status("off", "not-running", "The server is not running.")
-_RESCUED = Status("off", "rescued", "The server runs a rescue system.")
-_BOOTING = Status("starting", "booting", "The guest is booting.")
-_USER_DATA = Status("starting", "cloud-init", "The guest is booting, and cloud-init is setting it up.")
-_STALLED = Status(
+_OFF: Status[ReadinessState] = Status("off", "not-running", "The server is not running.")
+_RESCUED: Status[ReadinessState] = Status("off", "rescued", "The server runs a rescue system.")
+_BOOTING: Status[ReadinessState] = Status("starting", "booting", "The guest is booting.")
+_USER_DATA: Status[ReadinessState] = Status(
+    "starting", "cloud-init", "The guest is booting, and cloud-init is setting it up."
+)
+_STALLED: Status[ReadinessState] = Status(
     "failed",
     "boot-stalled",
     "cloud-init has not ended within an hour, so no recipe has run. Look for a command in the user data that never ends.",
 )
-_NO_REPORT = Status("unknown", "no-report", "The guest does not report its readiness. It is ready when SSH answers.")
-_READY = Status("ready", "ready", "The guest is ready.")
+_NO_REPORT: Status[ReadinessState] = Status(
+    "unknown", "no-report", "The guest does not report its readiness. It is ready when SSH answers."
+)
+_READY: Status[ReadinessState] = Status("ready", "ready", "The guest is ready.")
 
 _REPORTER_DELAY = timedelta(seconds=45)
 _NEW_DRIVER = "The driver has just been loaded. The GPU's next report comes within a minute or two."
@@ -249,7 +256,7 @@ def sparing_job(server: Server, message: str) -> str:
     return message
 
 
-def recipe_statuses(server: Server, project_id: str | None, now: datetime) -> dict[str, Status]:
+def recipe_statuses(server: Server, project_id: str | None, now: datetime) -> dict[str, Status[RecipeState]]:
     """Return the status of each recipe that the server asks for, for a reader in this project.
 
     Commands take a name for a server of the reader's project, so the advice for any other has its ID.
@@ -258,7 +265,7 @@ def recipe_statuses(server: Server, project_id: str | None, now: datetime) -> di
     return {name: _recipe_status(key, name, _result(server, name, now)) for name in requested(server.metadata)}
 
 
-def compute(server: Server, recipes: Mapping[str, Status], gpu: GpuStatus | None) -> Compute:
+def compute(server: Server, recipes: Mapping[str, Status[RecipeState]], gpu: GpuStatus | None) -> Compute:
     """Return what the guest's check has found since its start, unless a GPU has failed since."""
     if gpu is not None and gpu.state in (gpu_state.State.UNUSABLE, gpu_state.State.NO_DRIVER):
         return Compute()
@@ -276,7 +283,9 @@ def _why_no_pytorch(findings: Mapping[str, str]) -> str | None:
     return _NO_CUDA_BUILD if found.cuda_version and not found.pytorch_install else None
 
 
-def driver_warnings(server: Server, project_id: str | None, recipes: Mapping[str, Status]) -> list[GuestWarning]:
+def driver_warnings(
+    server: Server, project_id: str | None, recipes: Mapping[str, Status[RecipeState]]
+) -> list[GuestWarning]:
     """Return what the driver recipe could not provide, although the GPUs work."""
     findings, texts = _driver_findings(server, recipes), {}
     if (code := findings.get(DRIVER)) in _OTHER_DRIVERS:
@@ -306,7 +315,7 @@ def guest_faults(server: Server, project_id: str | None, *, has_panicked: bool) 
     return [GuestWarning(code, text.format(server=key)) for code, text in texts.items() if found[code]]
 
 
-def _driver_findings(server: Server, recipes: Mapping[str, Status]) -> Mapping[str, str]:
+def _driver_findings(server: Server, recipes: Mapping[str, Status[RecipeState]]) -> Mapping[str, str]:
     is_done = GPU_DRIVER in recipes and recipes[GPU_DRIVER].state == "done"
     return server.recipe_report.results if is_done and _is_running(server) and server.recipe_report else {}
 
@@ -317,7 +326,7 @@ def _key(server: Server, project_id: str | None) -> str:
 
 
 def with_driver_recipe(
-    server: Server, gpu: GpuStatus, recipes: Mapping[str, Status], sampled_at: datetime
+    server: Server, gpu: GpuStatus, recipes: Mapping[str, Status[RecipeState]], sampled_at: datetime
 ) -> GpuStatus:
     """Return a GPU's status without the advice to install a driver by hand, where the recipe knows better."""
     recipe, report = recipes.get(GPU_DRIVER), server.recipe_report
@@ -332,11 +341,11 @@ def with_driver_recipe(
 
 def readiness(
     server: Server,
-    recipes: Mapping[str, Status],
+    recipes: Mapping[str, Status[RecipeState]],
     gpu: GpuStatus | None,
     now: datetime,
     faults: Sequence[GuestWarning] = (),
-) -> Status:
+) -> Status[ReadinessState]:
     """``gpu`` is the status of the server's worst GPU, and ``faults`` are those of ``guest_faults``."""
     if server.vm_state is VmState.RESCUED:
         return _RESCUED
@@ -352,7 +361,9 @@ def readiness(
     return Status("failed", worst.code, worst.message)
 
 
-def _of_recipes_and_gpus(server: Server, recipes: Mapping[str, Status], gpu: GpuStatus | None, now: datetime) -> Status:
+def _of_recipes_and_gpus(
+    server: Server, recipes: Mapping[str, Status[RecipeState]], gpu: GpuStatus | None, now: datetime
+) -> Status[ReadinessState]:
     if gpu is not None and gpu.code in ("unmapped", "no-response", "missing"):  # no recipe can mend these
         return Status("failed", gpu.code, gpu.message)
     report = server.recipe_report
@@ -361,19 +372,21 @@ def _of_recipes_and_gpus(server: Server, recipes: Mapping[str, Status], gpu: Gpu
     return _READY if report is not None and report.results and RECIPES_KEY in server.metadata else _NO_REPORT
 
 
-def _of_unfinished_boot(report: RecipeReport | None, recipes: Mapping[str, Status], now: datetime) -> Status | None:
+def _of_unfinished_boot(
+    report: RecipeReport | None, recipes: Mapping[str, Status[RecipeState]], now: datetime
+) -> Status[ReadinessState] | None:
     if report is None:
         return None
     if not report.is_awaited(now):
         return _STALLED if report.results.get(BOOT) in UNFINISHED else None
     if running := [each for each in recipes.values() if each.state == "running"]:
-        return running[0]._replace(state="installing")
+        return Status("installing", running[0].code, running[0].message)
     return _USER_DATA if report.results else _BOOTING
 
 
-def _failure(recipes: Mapping[str, Status], gpu: GpuStatus | None) -> Status | None:
+def _failure(recipes: Mapping[str, Status[RecipeState]], gpu: GpuStatus | None) -> Status[ReadinessState] | None:
     if failed := [each for each in recipes.values() if each.state == "failed"]:
-        return failed[0]
+        return Status("failed", failed[0].code, failed[0].message)
     has_driver = GPU_DRIVER in recipes and recipes[GPU_DRIVER].state == "done"
     bad = (gpu_state.State.UNUSABLE, gpu_state.State.NO_DRIVER) if has_driver else (gpu_state.State.UNUSABLE,)
     if gpu is not None and gpu.state in bad:
@@ -403,7 +416,7 @@ def _result(server: Server, name: str, now: datetime) -> str:
     return code if code == "waiting" else "stalled"
 
 
-def _recipe_status(key: str, name: str, code: str) -> Status:
+def _recipe_status(key: str, name: str, code: str) -> Status[RecipeState]:
     state, message = _RESULTS.get(code) or ("failed", _FAILURES[code])
     return Status(state, code, _filled(message, key, name))
 

@@ -10,6 +10,7 @@ from jetbridge.errors import Invalid
 from jetbridge.model.footprint import restored
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.waiting import is_preemptible
+from jetbridge.views.states import ReservationStatus
 
 RESERVATION_HINT = "jetbridge:reservation"
 """With the value "none", a new server stays out of its project's reservations."""
@@ -78,7 +79,7 @@ class Reservation:
     def has_ended(self, now: datetime) -> bool:
         return self.closed or self.end <= now
 
-    def status(self, now: datetime) -> str:
+    def status(self, now: datetime) -> ReservationStatus:
         if self.has_ended(now):
             return "cancelled" if self.cancelled else "ended"
         return "active" if self.start <= now else "scheduled"

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import json
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
+
+if TYPE_CHECKING:
+    from jetbridge.views.states import ProblemCondition
 
 DISABLED, START_FAILED, FATAL_ERRORS = "disabled", "start_failed", "fatal_errors"
 UNCLEANED, HELD, SUSPECT = "uncleaned", "held", "suspect"
@@ -18,16 +21,17 @@ class Problem(NamedTuple):
     fix: str
 
     @property
-    def condition(self) -> str:
+    def condition(self) -> ProblemCondition:
         """Return the condition that operators see. Only ``unusable`` ends without their action."""
-        return {
+        by_code: dict[str, ProblemCondition] = {
             DISABLED: "disabled",
             UNCLEANED: "cleaning",
             HELD: "held",
             SUSPECT: "suspect",
             START_FAILED: "quarantined",
             FATAL_ERRORS: "quarantined",
-        }.get(self.code, "unusable")
+        }
+        return by_code.get(self.code, "unusable")
 
     @property
     def text(self) -> str:

@@ -8,7 +8,7 @@ from jetbridge.views.devices import DeviceHealth, DeviceView
 from jetbridge.views.holdings import HoldingView
 from jetbridge.views.hosts import HostFacts
 from jetbridge.views.space import SpaceSummary
-from jetbridge.views.states import FleetHostState, DeviceCondition
+from jetbridge.views.states import FleetHostState, ProblemCondition
 
 
 class DeviceStateCounts(TypedDict):
@@ -56,7 +56,7 @@ class HostOtherDevice(ModelCount):
 
     holders: list[HoldingView]
     health: NotRequired[DeviceHealth | None]
-    condition: NotRequired[DeviceCondition]
+    condition: NotRequired[ProblemCondition]
 
 
 class HostNumaNode(TypedDict):

@@ -3,7 +3,8 @@
 from typing import Literal
 
 from typing_extensions import TypedDict
-from jetbridge.views.states import CleaningState, DeviceStatusName, DeviceCondition
+
+from jetbridge.views.states import CleaningState, DeviceConditionName, DeviceStatusName, ProblemCondition
 
 DevType = Literal["type-PCI", "type-PF", "type-VF", "vdpa"]
 PartitionState = Literal["free", "assigned", "active", "blocked"]
@@ -47,7 +48,7 @@ class DeviceView(TypedDict):
     dev_type: DevType
     numa_node: int | None
     status: DeviceStatusName
-    condition: DeviceCondition
+    condition: DeviceConditionName
     """A device is offered only if this is ok."""
     parent_addr: str | None
     instance_uuid: str | None
@@ -86,8 +87,8 @@ class DeviceList(TypedDict):
 
 
 class CleaningResult(TypedDict):
-    state: str
-    """running while the cleaner works, or "not waiting" if the device needed no cleaning. Otherwise it is clean now."""
+    state: Literal["running", "done", "not waiting"]
+    """``running`` while the cleaner works, ``done`` if it is clean now, or ``not waiting`` if it needed no cleaning."""
 
 
 class DeviceChange(TypedDict):
@@ -113,7 +114,7 @@ class DeviceReplacementList(TypedDict):
 class UnhealthyDevice(TypedDict):
     host: str
     address: str
-    condition: str
+    condition: ProblemCondition
     health: DeviceHealth
 
 

@@ -1,7 +1,8 @@
 """What a server's guest reports: its readiness, its GPUs and its recipes."""
 
 from typing_extensions import TypedDict
-from jetbridge.views.states import GpuStateName, RecipeState, ReadinessState
+
+from jetbridge.views.states import GpuStateName, ReadinessState, RecipeState
 
 
 class GuestCause(TypedDict):

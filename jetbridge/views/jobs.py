@@ -1,6 +1,7 @@
 """A server's latest job."""
 
 from typing_extensions import TypedDict
+
 from jetbridge.views.states import JobStateName
 
 

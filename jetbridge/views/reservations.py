@@ -3,6 +3,7 @@
 from typing import NotRequired
 
 from typing_extensions import TypedDict
+
 from jetbridge.views.states import ReservationStatus
 
 

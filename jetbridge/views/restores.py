@@ -5,14 +5,15 @@ from typing import final
 from typing_extensions import TypedDict
 
 from jetbridge.views.backups import BackupIdentity
+from jetbridge.views.states import DataStateName
 
 
 class DataRecord(BackupIdentity):
-    """``state`` is that of its data: intact, missing, empty or unknown."""
+    """``state`` is that of its data."""
 
     created_at: str | None
     size_gb: int
-    state: str
+    state: DataStateName
 
 
 @final

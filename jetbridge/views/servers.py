@@ -8,7 +8,15 @@ from jetbridge.views.guests import GuestState
 from jetbridge.views.jobs import JobView
 from jetbridge.views.load import LoadSummary
 from jetbridge.views.sentences import SentenceView
-from jetbridge.views.states import DeviceStatusName, LoginStateName, VmStateName, TaskStateName, PowerStateName, FootprintName, CopyState
+from jetbridge.views.states import (
+    CopyState,
+    DeviceStatusName,
+    FootprintName,
+    LoginStateName,
+    PowerStateName,
+    TaskStateName,
+    VmStateName,
+)
 
 
 class ServerPciDevice(TypedDict):

@@ -6,7 +6,7 @@ state, which a client must take: look it up with a default, and wait only while 
 mypy checks ``==`` and ``!=``, but not the strings in ``state in ("a", "b")``, in a ``case`` or in a table without a
 type. So declare such a group or table with its type, as in ``OFF: tuple[VmStateName, ...] = ("stopped", "error")``.
 
-A type that ends in ``Name`` has the values of the model's enum of that name. ``member.value`` has this type.
+A type that ends in ``Name`` has the values of an enum of the model, so a view takes ``member.value``.
 """
 
 from typing import Literal
@@ -56,16 +56,14 @@ ReadinessState = Literal["off", "starting", "installing", "ready", "failed", "un
 FleetHostState = Literal["up", "down", "disabled"]
 FleetDeviceState = Literal["free", "used", "blocked", "cleaning", "faulty", "offline"]
 DeviceStatusName = Literal["available", "claimed", "allocated", "unclaimable", "unavailable", "removed", "deleted"]
-DeviceCondition = Literal[
+DeviceConditionName = Literal[
     "ok", "cleaning", "held", "accelerator", "unknown", "lost", "disabled", "quarantined", "unusable"
 ]
+ProblemCondition = Literal["cleaning", "held", "suspect", "disabled", "quarantined", "unusable"]
 CleaningState = Literal["running", "done", "failed", "cut"]
 MoveState = Literal["blocked", "waiting", "moving", "confirming", "moved", "skipped", "failed", "cancelled"]
 
 # Reservations and data
 
 ReservationStatus = Literal["scheduled", "active", "ended", "cancelled"]
-VolumeStatusName = Literal[
-    "creating", "available", "reserved", "attaching", "in-use", "extending", "uploading", "deleting", "error"
-]
 DataStateName = Literal["intact", "missing", "empty", "unknown"]

@@ -3,6 +3,7 @@
 from typing import Literal
 
 from typing_extensions import TypedDict
+
 from jetbridge.views.states import VmStateName
 
 

@@ -10,13 +10,17 @@ _BUSY = b'{"serviceUnavailable": {"code": 503, "message": "The database is busy.
 
 
 class Proxy(http.server.ThreadingHTTPServer):
-    """``fault(method, path)`` returns "503", "drop" or None. ``after(method, path)`` runs before a response is passed on."""
+    """``fault(method, path)`` returns "503", "drop" or None. ``after(method, path)`` runs before a response is passed on.
+
+    ``rewrite(path, content)`` returns the response's body.
+    """
 
     def __init__(self, target):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.target = urlsplit(target).netloc
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.fault = self.after = lambda method, path: None
+        self.rewrite = lambda path, content: content
 
 
 class _Handler(http.server.BaseHTTPRequestHandler):
@@ -32,7 +36,9 @@ class _Handler(http.server.BaseHTTPRequestHandler):
             with closing(http.client.HTTPConnection(self.server.target)) as service, suppress(ConnectionError):
                 service.request(self.command, self.path, body, dict(self.headers))
                 reply = service.getresponse()
-                content = reply.read()
+                content = self.server.rewrite(self.path, reply.read())
+                if "Content-Length" in reply.headers:
+                    reply.headers.replace_header("Content-Length", str(len(content)))
                 self.server.after(self.command, self.path)
                 self.answer(reply.status, reply.getheaders(), content)
 

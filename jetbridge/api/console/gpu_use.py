@@ -27,6 +27,7 @@ from jetbridge.model.hourly_use import HourlyUse, whole_hour
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import OUT_OF_SERVICE, Reservation
 from jetbridge.rpc.replies import QueuePlace
+from jetbridge.views.states import FleetDeviceState
 
 HISTORY = timedelta(days=7)
 MAX_CARDS = 16
@@ -79,7 +80,7 @@ class ModelUse:
 
     has_vgpus: bool = False
     states: Counter[str] = field(default_factory=Counter)
-    cards: dict[tuple[str, str], str] = field(default_factory=dict)
+    cards: dict[tuple[str, str], FleetDeviceState] = field(default_factory=dict)
     past: list[Turn] = field(default_factory=list)
     current: list[Turn] = field(default_factory=list)
     hours: defaultdict[str, HourlyUse] = field(default_factory=lambda: defaultdict(HourlyUse))
@@ -212,7 +213,7 @@ def _installed(
     return models
 
 
-def _cards(model: str, hosts: Iterable[HostInventory], devices: int) -> dict[tuple[str, str], str]:
+def _cards(model: str, hosts: Iterable[HostInventory], devices: int) -> dict[tuple[str, str], FleetDeviceState]:
     """Return none if several devices share an address, as the mediated devices of an accelerator do."""
     cards = {(host.name, each.address): each.state for host in hosts for each in host.devices if each.model == model}
     return dict(sorted(cards.items())) if len(cards) == devices else {}

@@ -18,6 +18,7 @@ from jetbridge.db import kinds
 from jetbridge.db.turns import Turn
 from jetbridge.model.context import RequestContext
 from jetbridge.model.hourly_use import HOUR, HourlyUse, whole_hour
+from jetbridge.views.states import FleetDeviceState
 from jetbridge.views.timeline import (
     TimelineBand,
     TimelineCard,
@@ -145,7 +146,7 @@ def _cards(use: ModelUse, viewer: Viewer, window: _Window) -> Iterator[TimelineC
         yield _card(host, address, state, _merged(on_card[host, address], viewer), viewer)
 
 
-def _card(host: str, address: str, state: str, turns: Sequence[Turn], viewer: Viewer) -> TimelineCard:
+def _card(host: str, address: str, state: FleetDeviceState, turns: Sequence[Turn], viewer: Viewer) -> TimelineCard:
     return {
         "host": host if viewer.shows_hosts else None,
         "address": address if viewer.shows_hosts else None,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
+from typing import Any
 
 from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
@@ -18,7 +19,7 @@ from jetbridge.model.gpu_state import GpuStatus, HeldGpu
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.recipes import RECIPES
 from jetbridge.model.server import Footprint, PowerState, Server
-from jetbridge.views.guests import GuestGpu, GuestState, GuestStatus, GuestWarningView
+from jetbridge.views.guests import GuestCause, GuestGpu, GuestState, GuestWarningView
 
 
 def guest_states(conn: Connection, context: RequestContext, servers: Sequence[Server]) -> dict[str, GuestState]:
@@ -61,20 +62,22 @@ def _state(
     worst = gpu_state.worst(gpus) if gpus else None
     compute = readiness.compute(server, recipes, worst)
     gpu_views = [_gpu_view(server, each, held) for each in gpus]
+    ready = readiness.readiness(server, recipes, worst, now, faults)
     return {
-        "gpu_state": {**_status(server, worst), "gpus": gpu_views} if worst else None,
+        "gpu_state": {"state": worst.state.value, **_cause(server, worst), "gpus": gpu_views} if worst else None,
         "recipes": [
-            {"name": name, "title": RECIPES[name].title, **_status(server, each)} for name, each in recipes.items()
+            {"name": name, "title": RECIPES[name].title, "state": each.state, **_cause(server, each)}
+            for name, each in recipes.items()
         ],
-        "readiness": _status(server, readiness.readiness(server, recipes, worst, now, faults)),
+        "readiness": {"state": ready.state, **_cause(server, ready)},
         "cuda_version": compute.cuda_version,
         "pytorch_install": compute.pytorch_install,
         "guest_warnings": [{**each, "message": readiness.sparing_job(server, each["message"])} for each in warnings],
     }
 
 
-def _status(server: Server, status: readiness.Status | GpuStatus) -> GuestStatus:
-    return {"state": str(status.state), "code": status.code, "message": readiness.sparing_job(server, status.message)}
+def _cause(server: Server, status: readiness.Status[Any] | GpuStatus) -> GuestCause:
+    return {"code": status.code, "message": readiness.sparing_job(server, status.message)}
 
 
 def _is_current(server: Server, latest: load.Latest, now: datetime) -> bool:
@@ -91,7 +94,13 @@ def _gpu_view(server: Server, status: GpuStatus, held: Sequence[HeldGpu]) -> Gue
             name = held[0].name
     else:
         name, address, driver = gpu.name, None, None
-    return {"product_name": name, "guest_address": address, "driver": driver, **_status(server, status)}
+    return {
+        "product_name": name,
+        "guest_address": address,
+        "driver": driver,
+        "state": status.state.value,
+        **_cause(server, status),
+    }
 
 
 def _faults(context: RequestContext, server: Server, stored: Sequence[GuestWarning]) -> list[GuestWarning]:

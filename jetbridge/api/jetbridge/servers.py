@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import cast
+
 from fastapi import APIRouter
 
 from jetbridge.api import policy, server_sentences
@@ -39,11 +42,16 @@ from jetbridge.model.workflow import AWAIT_COPY, COPY_STEPS, FETCH_VOLUMES
 from jetbridge.steps.firmware import server_firmware
 from jetbridge.views.journeys import ServerJourneys
 from jetbridge.views.servers import ServerList, ServerLocation, ServerResult, ServerView, ServerXml
+from jetbridge.views.states import CopyState, PowerStateName
 from jetbridge.views.verdicts import ServerExplanation, VerdictView
 
 router = APIRouter(prefix=f"{PREFIX}/servers")
 
-_COPY_STATES = {AWAIT_COPY: "waiting", FETCH_VOLUMES: "volumes", **dict.fromkeys(COPY_STEPS, "running")}
+_COPY_STATES: Mapping[str, CopyState] = {
+    AWAIT_COPY: "waiting",
+    FETCH_VOLUMES: "volumes",
+    **dict.fromkeys(COPY_STEPS, "running"),
+}
 
 
 def views(services: ApiServices, context: RequestContext, names: Names, found: list[Server]) -> list[ServerView]:
@@ -73,7 +81,7 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
             "project_id": server.project_id,
             "vm_state": server.vm_state.value,
             "task_state": server.task_state.value if server.task_state is not None else None,
-            "power_state": server.power_state.name,
+            "power_state": cast(PowerStateName, server.power_state.name),  # mypy types an enum's name as str
             "flavor": server.flavor.name,
             "image_id": server.image_ref,
             "created_at": timestamp(server.created_at),

@@ -96,8 +96,8 @@ class Metrics:
         for (_, model, kind), counts in device_counts(hosts).items():
             for state in kinds.STATES:
                 self._devices.labels(kind, model, state).set(counts[state])
-        for state in inventory.HOST_STATES:
-            self._hosts.labels(state).set(sum(host.state == state for host in hosts))
+        for host_state in inventory.HOST_STATES:
+            self._hosts.labels(host_state).set(sum(host.state == host_state for host in hosts))
         for vm_state in VmState:
             self._servers.labels(vm_state.value).set(by_state.get(vm_state, 0))
         self._certificate.clear()

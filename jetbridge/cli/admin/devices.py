@@ -18,6 +18,7 @@ from jetbridge.cli.shared.times import local_time
 
 if TYPE_CHECKING:
     from jetbridge.views.devices import DeviceView
+    from jetbridge.views.states import CleaningState
     from jetbridge.views.vgpus import VgpuView
 
 devices = typer.Typer(invoke_without_command=True)
@@ -129,10 +130,13 @@ def cleaning_note(device: DeviceView) -> str | None:
         return None
     clean_command = f"jetbridge devices clean {device['host']} {device['address']}"
     cleaning = device["cleaning"]
-    if cleaning is None or cleaning["state"] in ("done", "cut"):  # "cut": the cleaner was interrupted
+    to_repeat: tuple[CleaningState, ...] = ("done", "cut")  # "cut": the cleaner was interrupted
+    if cleaning is None or cleaning["state"] in to_repeat:
         return f"used, and not cleaned yet: {clean_command}"
     if cleaning["state"] == "running":
         return f"cleaner running since {local_time(cleaning['started_at'])}"
+    if cleaning["state"] != "failed":  # of a newer service
+        return f"its cleaning is {cleaning['state']}"
     output_note = f"; its last lines: {cleaning['output']}" if cleaning["output"] else ""
     return f"{cleaning['reason']} (after {cleaning['seconds'] or 0:.1f} s){output_note}; fix the cause, then run: {clean_command}"
 
@@ -166,7 +170,7 @@ def clean(
 
       jetbridge devices clean gpu001 0000:3b:00.0 --by-hand
     """
-    from jetbridge.cli.shared.output import print_json
+    from jetbridge.cli.shared.output import cell, print_json
 
     result = service.connect().devices.clean(host, address, by_hand=by_hand)
     if as_json:
@@ -175,5 +179,7 @@ def clean(
         typer.echo("the cleaner is running: `jetbridge devices` shows its progress")
     elif result["state"] == "not waiting":
         typer.echo("the device needs no cleaning, so nothing changed: `jetbridge devices` shows its condition")
-    else:
+    elif result["state"] == "done":
         typer.echo("the device is available again")
+    else:
+        typer.echo(cell(f"the cleaning is {result['state']}: `jetbridge devices` shows the device's condition"))

@@ -31,8 +31,9 @@ if TYPE_CHECKING:
         ServerMove,
         VolumeMove,
     )
+    from jetbridge.views.states import MoveState
 
-UNDER_WAY = ("waiting", "moving", "confirming")
+UNDER_WAY: tuple[MoveState, ...] = ("waiting", "moving", "confirming")
 REPEAT = "Fix the causes and repeat the command"
 
 

@@ -26,11 +26,12 @@ if TYPE_CHECKING:
     from jetbridge.client.api import Client
     from jetbridge.client.resources.archives import ImportOptions
     from jetbridge.views.archives import ExportView, ImportedServer
+    from jetbridge.views.states import VmStateName
 
 _HEAD_BYTES = 2 << 20  # the start of an export, long enough for the largest manifest
 _COPY_SECONDS = 3600  # the service answers only after it has stored or copied the last disk
 _WRITE_BEHIND_BYTES = 32 << 20
-_WITHOUT_OPERATION = ("resized", "shelved_offloaded", "rescued", "error")
+_WITHOUT_OPERATION: tuple[VmStateName, ...] = ("resized", "shelved_offloaded", "rescued", "error")
 """A server in these states, or one that waits for its start, admits no export operation. It is read as a backup reads it."""
 
 Libvirt = Annotated[
@@ -193,7 +194,7 @@ def _download_export(client: Client, server: str, volumes: bool, yes: bool) -> I
 
     with bar("Copying the disks", 100) as advance:
         for found in watch.polls(state):
-            if found["state"] == "ready":
+            if found["state"] != "preparing":
                 break
             advance(found["progress"])
     with client.archives.download_export(uuid, export_id) as download:
@@ -220,7 +221,7 @@ def _wait_for_build(client: Client, imported: ImportedServer) -> str:
 
 def _is_queued(client: Client, uuid: str) -> bool:
     waiting = watch.read(client.queue.list)
-    return any((each["server_id"], each["state"]) == (uuid, "waiting") for each in waiting)
+    return any(each["server_id"] == uuid and each["state"] == "waiting" for each in waiting)
 
 
 @contextmanager

@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from jetbridge.client.api import Client
     from jetbridge.views.jobs import JobDetail
     from jetbridge.views.servers import ServerView
+    from jetbridge.views.states import JobStateName
 
 NO_EXIT_CODE = 125
 """For a job that was refused, interrupted or not run. `docker run` and `timeout` also use it for a failure of their own."""
@@ -131,7 +132,8 @@ def wait_for_end(
 
 def has_unsent_log(job: JobDetail) -> bool:
     """Return whether the job may have run, and its guest has not reported its end."""
-    return job["log"] is None and job["state"] in ("interrupted", "unknown")
+    unreported: tuple[JobStateName, ...] = ("interrupted", "unknown")
+    return job["log"] is None and job["state"] in unreported
 
 
 def print_result(job: JobDetail, key: str, *, as_json: bool) -> None:

@@ -22,6 +22,7 @@ from jetbridge.model.recipes import JUPYTER, JUPYTER_PORT, JUPYTER_TOKEN, SCRIPT
 if TYPE_CHECKING:
     from jetbridge.views.guests import GuestRecipe
     from jetbridge.views.servers import ServerDetail
+    from jetbridge.views.states import ReadinessState, RecipeState
 
 USUAL_PORT = 8888
 _TOKEN = re.compile(rb"([0-9a-f]{48})\r?\n$")
@@ -71,7 +72,8 @@ def jupyter(
     _free_port(port)  # so that a refusal does not follow a long wait
     with closing(service.connect()) as client:
         found = own_servers.find(client, name)
-        if (recipe := _recipe(found)) and recipe["state"] in ("pending", "running"):
+        unfinished: tuple[RecipeState, ...] = ("pending", "running")
+        if (recipe := _recipe(found)) and recipe["state"] in unfinished:
             until_reported(client, found["id"])
     argv, environment, found = ssh_command(service, server, options)
     port = _free_port(port)
@@ -153,6 +155,7 @@ def _why_absent(server: ServerDetail, name: str) -> str:
         return f"server {name} has no JupyterLab. Add it with `{own_servers.command_for('launch', name)} --jupyter`"
     if recipe["state"] == "done":
         return f"JupyterLab does not run for this login. Log in as {server['login_name']}, or start it: `{run_now}`"
-    if recipe["code"] == "next-start" and server["readiness"]["state"] in ("ready", "failed"):
+    booted: tuple[ReadinessState, ...] = ("ready", "failed")
+    if recipe["code"] == "next-start" and server["readiness"]["state"] in booted:
         return f"{recipe['message']} To run it now: `{run_now}`"
     return str(recipe["message"])

@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from jetbridge.views.launch import LaunchFlavor, LaunchImage
     from jetbridge.views.sentences import SentenceView
     from jetbridge.views.servers import ServerView
+    from jetbridge.views.states import VmStateName
 
 _RARE = "Rarely needed"
 _MAX_USER_DATA_BYTES = USER_DATA.maximum // 4 * 3
@@ -179,7 +180,8 @@ def launch(
         if as_json:
             print_json(client.servers.show(server["id"]))
         return
-    if server["vm_state"] not in ("building", "active") and server["task_state"] is None and not is_new:
+    started: tuple[VmStateName, ...] = ("building", "active")
+    if server["vm_state"] not in started and server["task_state"] is None and not is_new:
         raise CliError(f"that name is taken: {state_and_next_step(server, name)}")
     if not is_new:
         _restate(client, server, request)

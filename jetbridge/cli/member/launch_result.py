@@ -15,6 +15,7 @@ from jetbridge.model.recipes import JUPYTER
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
     from jetbridge.views.servers import ServerDetail
+    from jetbridge.views.states import RecipeState
 
 
 def finish(client: Client, uuid: str, *, wait: bool, has_system: bool, as_json: bool, ssh_options: str = "") -> None:
@@ -55,7 +56,8 @@ def finish(client: Client, uuid: str, *, wait: bool, has_system: bool, as_json: 
 def _print_next_steps(client: Client, server: ServerDetail, log_in: str) -> None:
     name = server["name"]
     steps = {"Log in": log_in}
-    if any(each["name"] == JUPYTER and each["state"] not in ("failed", "not_run") for each in server["recipes"]):
+    not_installed: tuple[RecipeState, ...] = ("failed", "not_run")
+    if any(each["name"] == JUPYTER and each["state"] not in not_installed for each in server["recipes"]):
         steps["Jupyter"] = own_servers.command_for("jupyter", name)
     if install := server.get("pytorch_install"):
         steps["PyTorch"] = f"{cell(install)}  # in the server"

@@ -19,6 +19,7 @@ from jetbridge.cli.shared.service import Service, with_service
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
     from jetbridge.views.servers import ServerDetail, ServerView
+    from jetbridge.views.states import VmStateName
 
 SetPassword = Annotated[
     bool, typer.Option("--set-password", help="Ask for a password for root, or for the image's os_admin_user.")
@@ -160,7 +161,7 @@ def _awaits_guest(server: ServerView) -> bool:
 
 
 def _restart(client: Client, server: ServerView) -> ServerDetail:
-    actions: dict[str, dict[str, Any]] = {
+    actions: dict[VmStateName, dict[str, Any]] = {
         "stopped": {"os-start": None},
         "rescued": {"unrescue": None},
         "shelved_offloaded": {"unshelve": None},

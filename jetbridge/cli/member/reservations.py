@@ -20,13 +20,14 @@ from jetbridge.cli.shared.typed_times import TIME_HELP, with_zone
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
     from jetbridge.views.reservations import ReservationView
+    from jetbridge.views.states import ReservationStatus
 
 reservation = typer.Typer(no_args_is_help=True, help="Reserve GPUs for a period.")
 
 Key = Annotated[str, typer.Argument(metavar="RESERVATION", help="Name or id.")]
 
 _AT_THE_END = running_jobs.JobEffect("It is interrupted if it still runs at the reservation's new end")
-_OVER = ("ended", "cancelled")
+_OVER: tuple[ReservationStatus, ...] = ("ended", "cancelled")
 _JUST_NOW = timedelta(minutes=4)
 """A time of day that has just passed means today. The API accepts a start of up to five minutes ago."""
 

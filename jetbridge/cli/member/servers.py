@@ -25,6 +25,7 @@ from jetbridge.reasons import NOT_CHECKED_IN_PLACEMENT, OTHER_DEVICES, counted
 if TYPE_CHECKING:
     from jetbridge.views.dry_run import DryRunView
     from jetbridge.views.servers import ServerView
+    from jetbridge.views.states import CopyState, FootprintName
     from jetbridge.views.verdicts import ServerExplanation, VerdictView
 
 MAX_HOSTS_SHOWN = 10
@@ -93,15 +94,20 @@ def servers(service: Service, as_json: Json = False) -> None:
 
 def _task(server: ServerView) -> str | None:
     done = f"{server['progress']}%"
-    notes = {"waiting": "waits to copy", "running": f"copying, {done}", "volumes": f"copying a volume, {done}"}
-    note = notes.get(server["copy"] or "")
+    notes: dict[CopyState | None, str] = {
+        "waiting": "waits to copy",
+        "running": f"copying, {done}",
+        "volumes": f"copying a volume, {done}",
+    }
+    note = notes.get(server["copy"])
     return f"{server['task_state'] or 'attaching'} ({note})" if note else server["task_state"]
 
 
 def _state(server: ServerView) -> str:
     from jetbridge.model.server import FULL_DISK
 
-    note = {"disks_only": " (released)", "without_gpus": " (without GPUs)"}.get(server["footprint"], "")
+    notes: dict[FootprintName, str] = {"disks_only": " (released)", "without_gpus": " (without GPUs)"}
+    note = notes.get(server["footprint"], "")
     state = state_of(server) if sys.stdout.isatty() else server["vm_state"]
     return state + (" (host disk is full)" if server["fault"] == FULL_DISK else note)
 
@@ -173,15 +179,15 @@ def explain(
 
     out = console()
     state = shown_state(client, result["server"], result["vm_state"])
-    for line, style in explanation({**result, "vm_state": state}):
+    for line, style in explanation(result, state):
         out.print(with_local_times(line), style=style or None, markup=False)
 
 
-def explanation(result: ServerExplanation) -> Sequence[tuple[str, str]]:
-    """Format the explanation as (line, style) pairs."""
+def explanation(result: ServerExplanation, state: str) -> Sequence[tuple[str, str]]:
+    """Format the explanation as (line, style) pairs. ``state`` is the word for the server's state."""
     place = f" on {result['host']}" if result["host"] else ""
     lines = [(said(result["sentence"]), "bold")] if result["sentence"] else []
-    lines.append((f"{result['name']} ({result['server']}): {result['vm_state']}{place}", "bold"))
+    lines.append((f"{result['name']} ({result['server']}): {state}{place}", "bold"))
     if result["fault"]:
         lines.append((f"fault: {result['details'] or result['fault']}", "red"))  # the details are the whole message
     if owner := result.get("user"):

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 
     from jetbridge.client.tunnel import Tunnel
     from jetbridge.views.servers import ServerDetail
+    from jetbridge.views.states import VmStateName
 
 SSH_FAILED = 255
 
@@ -147,7 +148,8 @@ def _why_not_running(server: ServerDetail, key: str) -> str:
     from jetbridge.cli.shared.output import cell
     from jetbridge.model import kernel_panic
 
-    if server["vm_state"] in ("building", "stopped", "shelved_offloaded"):
+    without_guest: tuple[VmStateName, ...] = ("building", "stopped", "shelved_offloaded")
+    if server["vm_state"] in without_guest:
         return state_and_next_step(server, key)
     if server["readiness"]["code"] == kernel_panic.CODE:
         return cell(server["readiness"]["message"])

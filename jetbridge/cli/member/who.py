@@ -10,10 +10,15 @@ from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import table_time
 
 if TYPE_CHECKING:
-    from jetbridge.views.holders import HolderView
+    from jetbridge.views.holders import HolderState, HolderView
 
 COLUMNS = ("GPU", "COUNT", "STATE", "OWNER", "PROJECT", "NAME", "UNTIL")
-_NO_TIME = {"held": "no time limit", "waiting": "unknown", "offline": "its host is back", "lost": "it is repaired"}
+_NO_TIME: dict[HolderState, str] = {
+    "held": "no time limit",
+    "waiting": "unknown",
+    "offline": "its host is back",
+    "lost": "it is repaired",
+}
 
 
 @with_service

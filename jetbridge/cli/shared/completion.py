@@ -9,11 +9,30 @@ from jetbridge.cli.shared.failures import CliError
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
+    from jetbridge.views.states import DeviceConditionName, DeviceStatusName
 
-STATUSES = ("available", "claimed", "allocated", "unclaimable", "unavailable", "removed", "deleted")
+STATUSES: tuple[DeviceStatusName, ...] = (
+    "available",
+    "claimed",
+    "allocated",
+    "unclaimable",
+    "unavailable",
+    "removed",
+    "deleted",
+)
 """The statuses of a device, in lifecycle order."""
 
-CONDITIONS = ("ok", "cleaning", "held", "accelerator", "unknown", "lost", "disabled", "quarantined", "unusable")
+CONDITIONS: tuple[DeviceConditionName, ...] = (
+    "ok",
+    "cleaning",
+    "held",
+    "accelerator",
+    "unknown",
+    "lost",
+    "disabled",
+    "quarantined",
+    "unusable",
+)
 """The other values that ``devices --status`` accepts."""
 
 _TIMEOUT_SECONDS = 1.0

@@ -5,10 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from jetbridge.views.guests import GuestGpu, GuestState, GuestStatus
+    from jetbridge.views.guests import GuestGpu, GuestGpus, GuestRecipe, GuestState
     from jetbridge.views.servers import ServerView
+    from jetbridge.views.states import GpuStateName, RecipeState
 
-_STYLES = {
+_FAULTY: tuple[GpuStateName, ...] = ("no_driver", "unusable")
+_STYLES: dict[GpuStateName | RecipeState, str] = {
     "ready": "green",
     "unknown": "dim",
     "no_driver": "yellow",
@@ -33,7 +35,7 @@ def notices(server: ServerView) -> list[str]:
     failed = [each for each in server["recipes"] if each["state"] == "failed"]
     found = [each["message"] for each in (*failed, *server["guest_warnings"])]
     state = server["gpu_state"]
-    if state and state["state"] in ("no_driver", "unusable") and state["message"] not in found:
+    if state and state["state"] in _FAULTY and state["message"] not in found:
         affected = [each for each in state["gpus"] if each["code"] == state["code"]]
         subject = f"{len(affected)} of {len(state['gpus'])} GPUs" if len(state["gpus"]) > 1 else "GPU"
         found.insert(0, f"{subject}: {_label(state)}. {state['message']}")
@@ -68,7 +70,7 @@ def explanation_lines(server: GuestState) -> list[tuple[str, str]]:
     return lines + [(f"warning: {each['message']}", "yellow") for each in server["guest_warnings"]]
 
 
-def _label(state: GuestStatus) -> str:
+def _label(state: GuestGpus | GuestGpu | GuestRecipe) -> str:
     return state["state"].replace("_", " ")
 
 

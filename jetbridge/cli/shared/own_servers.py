@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from jetbridge.views.deadlines import DeadlineView
     from jetbridge.views.sentences import SentenceView
     from jetbridge.views.servers import ServerDetail, ServerView
+    from jetbridge.views.states import VmStateName
 
 Name = Annotated[
     str, typer.Argument(metavar="NAME", help="A server of your project, or an id.", autocompletion=completion.servers)
@@ -241,7 +242,8 @@ def listed(client: Client) -> list[ServerView]:
 def is_unreachable(server: ServerView) -> bool:
     """Return whether the recorded state may be wrong. A server that was stopped stays so."""
     code = server["sentence"]["code"] if server["sentence"] else None
-    return code == "unavailable.host_down" and server["vm_state"] not in ("stopped", "error")
+    at_rest: tuple[VmStateName, ...] = ("stopped", "error")
+    return code == "unavailable.host_down" and server["vm_state"] not in at_rest
 
 
 def holders_advice(client: Client, sentence: SentenceView | None) -> str:

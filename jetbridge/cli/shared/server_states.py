@@ -14,16 +14,27 @@ from jetbridge.model import kernel_panic
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
     from jetbridge.views.servers import ServerView
+    from jetbridge.views.states import ReadinessState, TaskStateName, VmStateName
 
-STATES = {"building": "starting", "active": "running", "error": "failed", "shelved_offloaded": "stopped"}
-_TASKS = {
-    **dict.fromkeys(("scheduling", "spawning", "powering-on", "unshelving"), "starting"),
-    **dict.fromkeys(("powering-off", "shelving"), "stopping"),
-    **dict.fromkeys(("rebooting", "rebooting_hard"), "rebooting"),
+STATES: dict[VmStateName, str] = {
+    "building": "starting",
+    "active": "running",
+    "error": "failed",
+    "shelved_offloaded": "stopped",
+}
+_TASKS: dict[TaskStateName, str] = {
+    "scheduling": "starting",
+    "spawning": "starting",
+    "powering-on": "starting",
+    "unshelving": "starting",
+    "powering-off": "stopping",
+    "shelving": "stopping",
+    "rebooting": "rebooting",
+    "rebooting_hard": "rebooting",
     "image_snapshot": "saving",
     "resize_migrating": "moving",
 }
-_READINESS = {"starting": "booting", "installing": "installing", "ready": "ready"}
+_READINESS: dict[ReadinessState, str] = {"starting": "booting", "installing": "installing", "ready": "ready"}
 
 
 def state_of(server: ServerView) -> str:

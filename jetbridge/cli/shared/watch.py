@@ -18,6 +18,7 @@ from jetbridge.client.waiting import BOOTING, Waiter, has_settled
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
     from jetbridge.views.servers import ServerDetail, ServerView
+    from jetbridge.views.states import CopyState
 
 T = TypeVar("T")
 
@@ -26,7 +27,7 @@ STILL_WAITING = "Still waiting. Ctrl-C does not cancel the request; `jetbridge l
 SSH_SECONDS = 600.0
 REPORT_SECONDS = 90.0
 """A guest whose SSH has answered for this long without a first report will send none."""
-MOVING = ("waiting", "running")
+MOVING: tuple[CopyState, ...] = ("waiting", "running")
 """The values of a server's ``copy`` while its disks go to another host."""
 MOVE_EVENT = "compute_move_disks"
 """As in ``model.workflow``, which is too slow to import for a command."""

@@ -3,7 +3,7 @@
 import ast
 from collections import Counter
 from pathlib import Path
-from typing import Any, get_args, get_type_hints
+from typing import Any, Literal, get_args, get_type_hints
 
 import pytest
 from fastapi import FastAPI, Response
@@ -28,6 +28,10 @@ class Card(TypedDict):
 
 class Cards(TypedDict):
     cards: list[Card]
+
+
+class Lamp(TypedDict):
+    state: Literal["on", "off"] | None
 
 
 def serving(declaration: dict[str, Any], result: object) -> FastAPI:
@@ -70,6 +74,11 @@ def test_openapi_publishes_a_view_with_the_meaning_of_its_fields():
     assert content == {"application/json": {"schema": {"$ref": "#/components/schemas/Cards"}}}
     slot = document["components"]["schemas"]["Card"]["properties"]["slot"]
     assert (slot["type"], slot["description"]) == ("integer", "Counted from 1.")
+
+
+def test_openapi_lists_the_known_states_and_leaves_room_for_more():
+    state = serving(returns(Lamp), None).openapi()["components"]["schemas"]["Lamp"]["properties"]["state"]
+    assert state["anyOf"] == [{"type": "string", "x-extensible-enum": ["on", "off"]}, {"type": "null"}]
 
 
 def alternatives(annotation: object) -> set[Any]:

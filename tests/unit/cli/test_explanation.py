@@ -26,7 +26,8 @@ def explain(*verdicts: dict[str, Any], **more: Any) -> str:
     response = {"server": "id", "name": "s", "vm_state": "error", "host": None, "fault": None, "verdicts": verdicts}
     response |= dict.fromkeys(("sentence", "details", "gpu_state"))  # an earlier service has no fields for CUDA
     response |= {"warnings": [], "recipes": [], "guest_warnings": []}
-    return "\n".join(line for line, _ in explanation({**response, **more}))
+    response |= more
+    return "\n".join(line for line, _ in explanation(response, response["vm_state"]))
 
 
 def test_a_refusal_shows_filter_rule_counts_and_hint() -> None:

@@ -21,7 +21,10 @@ type ResultOf<Method extends string, Path extends string> = `${Method} ${Path}` 
 
 type DeviceState = keyof DeviceStateCounts;
 /** Any device of a host. Only a PCI device has all the fields. */
-type Device = HostOtherDevice & Partial<Omit<HostPciDevice, keyof HostOtherDevice>>;
+type Device = Omit<HostOtherDevice, "condition"> &
+  Partial<Omit<HostPciDevice, keyof HostOtherDevice>> & {
+    condition?: (HostPciDevice | HostOtherDevice)["condition"];
+  };
 type Host = Omit<HostDetails, "devices"> & { devices: Device[] };
 type GuestState = Pick<
   ServerView,

@@ -398,11 +398,11 @@ type ChoicesView = {
 };
 
 type CleaningResult = {
-  state: string;
+  state: "running" | "done" | "not waiting";
 };
 
 type CleaningView = {
-  state: string;
+  state: "running" | "done" | "failed" | "cut";
   command: string | null;
   started_at: string;
   exit_code: number | null;
@@ -651,7 +651,7 @@ type ExplainedJourney = {
   server_name: string;
   started_at: string;
   finished_at: string | null;
-  outcome: string;
+  outcome: "running" | "succeeded" | "failed";
   models: string[];
   hops: HopView[];
   failure: JourneyFailure | null;
@@ -782,7 +782,7 @@ type FleetHost = {
   disk_gb_used: number;
   space: SpaceView | null;
   servers: number;
-  state: string;
+  state: "up" | "down" | "disabled";
   devices: ModelCount[];
 };
 
@@ -846,33 +846,33 @@ type FunctionSummary = {
 };
 
 type GuestGpu = {
-  state: string;
   code: string;
   message: string;
+  state: "ready" | "no_driver" | "unusable" | "unknown";
   product_name: string;
   guest_address: string | null;
   driver: string | null;
 };
 
 type GuestGpus = {
-  state: string;
   code: string;
   message: string;
+  state: "ready" | "no_driver" | "unusable" | "unknown";
   gpus: GuestGpu[];
 };
 
 type GuestRecipe = {
-  state: string;
   code: string;
   message: string;
+  state: "pending" | "running" | "done" | "skipped" | "failed" | "not_run";
   name: string;
   title: string;
 };
 
 type GuestStatus = {
-  state: string;
   code: string;
   message: string;
+  state: "off" | "starting" | "installing" | "ready" | "failed" | "unknown";
 };
 
 type GuestWarningView = {
@@ -996,7 +996,7 @@ type HostDetails = {
   disk_gb_used: number;
   space: SpaceView | null;
   servers: number;
-  state: string;
+  state: "up" | "down" | "disabled";
   devices: (HostPciDevice | HostOtherDevice)[];
   numa_nodes: HostNumaNode[];
 };
@@ -1028,7 +1028,7 @@ type HostOtherDevice = {
   states: DeviceStateCounts;
   holders: HoldingView[];
   health?: DeviceHealth | null;
-  condition?: string;
+  condition?: "cleaning" | "held" | "suspect" | "disabled" | "quarantined" | "unusable";
 };
 
 type HostPartition = {
@@ -1218,7 +1218,7 @@ type InvitedUser = {
 
 type JobDetail = {
   id: string;
-  state: string;
+  state: "queued" | "starting" | "running" | "succeeded" | "failed" | "interrupted" | "not_run" | "unknown";
   ended: boolean;
   holds_server: boolean;
   exit_code: number | null;
@@ -1245,7 +1245,7 @@ type JobResult = {
 
 type JobView = {
   id: string;
-  state: string;
+  state: "queued" | "starting" | "running" | "succeeded" | "failed" | "interrupted" | "not_run" | "unknown";
   ended: boolean;
   holds_server: boolean;
   exit_code: number | null;
@@ -1359,7 +1359,7 @@ type ListedReservation = {
   end: string;
   ready: string;
   stop: string;
-  status: string;
+  status: "scheduled" | "active" | "ended" | "cancelled";
   at_risk: boolean;
   missing: number;
   risk: string | null;
@@ -1402,7 +1402,7 @@ type LoadPoint = {
 };
 
 type LoginOfferView = {
-  state: string;
+  state: "offered" | "applied" | "not_taken";
   delivered: boolean;
   key_name: string | null;
   unknown_keys: number;
@@ -1538,7 +1538,7 @@ type OwnedServer = {
   project: string;
   project_id: string;
   left_behind: boolean;
-  state: string;
+  state: "waiting" | "building" | "active" | "stopped" | "error" | "deleted" | "paused" | "resized" | "rescued" | "shelved_offloaded";
   gpus: number;
 };
 
@@ -1672,7 +1672,7 @@ type QueueEntryView = {
   action: string;
   devices: number;
   position: number | null;
-  state: string;
+  state: "waiting" | "starting";
   reason: string;
   duration_seconds: number | null;
   starts_with_seconds: number | null;
@@ -1770,7 +1770,7 @@ type ReservationView = {
   end: string;
   ready: string;
   stop: string;
-  status: string;
+  status: "scheduled" | "active" | "ended" | "cancelled";
   at_risk: boolean;
   missing: number;
   risk: string | null;
@@ -1927,7 +1927,7 @@ type ServerDataRecord = {
   name: string | null;
   created_at: string | null;
   size_gb: number;
-  state: string;
+  state: "intact" | "missing" | "empty" | "unknown";
   flavor: string;
   is_shelved: boolean;
   shelved_image: string | null;
@@ -1951,19 +1951,19 @@ type ServerDetail = {
   id: string;
   name: string;
   project_id: string;
-  vm_state: string;
-  task_state: string | null;
-  power_state: string;
+  vm_state: "building" | "active" | "stopped" | "error" | "deleted" | "paused" | "resized" | "rescued" | "shelved_offloaded";
+  task_state: "scheduling" | "spawning" | "powering-off" | "powering-on" | "rebooting" | "rebooting_hard" | "deleting" | "pausing" | "unpausing" | "image_snapshot" | "rebuilding" | "shelving" | "unshelving" | "resize_migrating" | "resize_confirming" | "resize_reverting" | "rescuing" | "unrescuing" | null;
+  power_state: "NOSTATE" | "RUNNING" | "PAUSED" | "SHUTDOWN" | "CRASHED";
   flavor: string;
   image_id: string | null;
   created_at: string | null;
   fault: string | null;
-  footprint: string;
+  footprint: "full" | "without_gpus" | "disks_only";
   hardware_version: number;
   progress: number;
   rescue_image_id: string | null;
   login: LoginOfferView | null;
-  copy: string | null;
+  copy: "waiting" | "running" | "volumes" | null;
   sentence: SentenceView | null;
   job: JobView | null;
   user_id: string;
@@ -1985,7 +1985,7 @@ type ServerExplanation = {
   server: string;
   name: string;
   user: string;
-  vm_state: string;
+  vm_state: "building" | "active" | "stopped" | "error" | "deleted" | "paused" | "resized" | "rescued" | "shelved_offloaded";
   host: string | null;
   sentence: SentenceView | null;
   fault: string | null;
@@ -2044,7 +2044,7 @@ type ServerPciDevice = {
   product_id: string;
   dev_type: string;
   numa_node: number | null;
-  status: string;
+  status: "available" | "claimed" | "allocated" | "unclaimable" | "unavailable" | "removed" | "deleted";
   request_id: string | null;
   product_name: string;
   held_as: string;
@@ -2063,7 +2063,7 @@ type ServerRequestView = {
   server_name: string;
   started_at: string;
   finished_at: string | null;
-  outcome: string;
+  outcome: "running" | "succeeded" | "failed";
 };
 
 type ServerResult = {
@@ -2119,19 +2119,19 @@ type ServerView = {
   id: string;
   name: string;
   project_id: string;
-  vm_state: string;
-  task_state: string | null;
-  power_state: string;
+  vm_state: "building" | "active" | "stopped" | "error" | "deleted" | "paused" | "resized" | "rescued" | "shelved_offloaded";
+  task_state: "scheduling" | "spawning" | "powering-off" | "powering-on" | "rebooting" | "rebooting_hard" | "deleting" | "pausing" | "unpausing" | "image_snapshot" | "rebuilding" | "shelving" | "unshelving" | "resize_migrating" | "resize_confirming" | "resize_reverting" | "rescuing" | "unrescuing" | null;
+  power_state: "NOSTATE" | "RUNNING" | "PAUSED" | "SHUTDOWN" | "CRASHED";
   flavor: string;
   image_id: string | null;
   created_at: string | null;
   fault: string | null;
-  footprint: string;
+  footprint: "full" | "without_gpus" | "disks_only";
   hardware_version: number;
   progress: number;
   rescue_image_id: string | null;
   login: LoginOfferView | null;
-  copy: string | null;
+  copy: "waiting" | "running" | "volumes" | null;
   sentence: SentenceView | null;
   job: JobView | null;
   user_id: string;
@@ -2279,7 +2279,7 @@ type TimelineBand = {
 type TimelineCard = {
   host: string | null;
   address: string | null;
-  state: string;
+  state: "free" | "used" | "blocked" | "cleaning" | "faulty" | "offline";
   past: TimelineTurn[];
   holder: TimelineTurn | null;
 };
@@ -2368,7 +2368,7 @@ type TurnRules = {
 type UnhealthyDevice = {
   host: string;
   address: string;
-  condition: string;
+  condition: "cleaning" | "held" | "suspect" | "disabled" | "quarantined" | "unusable";
   health: DeviceHealth;
 };
 
@@ -2536,7 +2536,7 @@ type VolumeDataRecord = {
   name: string | null;
   created_at: string | null;
   size_gb: number;
-  state: string;
+  state: "intact" | "missing" | "empty" | "unknown";
   server_id: string | null;
   boots: boolean;
 };

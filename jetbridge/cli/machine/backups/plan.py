@@ -50,7 +50,7 @@ class Record(BaseModel, frozen=True):
             id=view["id"],
             kind=Kind(view["kind"]),
             name=view["name"],
-            state=DataState(view["state"]),
+            state=_data_state(view["state"]),
             created_at=datetime.fromisoformat(view["created_at"]) if view["created_at"] else None,
             size_gb=view["size_gb"],
         )
@@ -395,3 +395,11 @@ class _Planner:
         if other is not None:
             text += f", run: jetbridge backups restore {key} --snapshot {other.id[:8]}"
         self._remarks.append(Remark(key, *self._identity(key), text, is_left_behind and other is not None))
+
+
+def _data_state(name: str) -> DataState:
+    """A newer service's state counts as unknown, like that of data whose host could not be asked."""
+    try:
+        return DataState(name)
+    except ValueError:
+        return DataState.UNKNOWN

@@ -6,7 +6,7 @@ import { isOperator } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { counted, time } from "../lib/format.js";
 
-/** @type {Record<GuestStatus["state"], [string, Tone]>} */
+/** @type {Record<GuestGpu["state"], [string, Tone]>} */
 const STATES = {
   ready: ["Ready", "good"],
   no_driver: ["No driver", "warn"],

@@ -108,7 +108,7 @@ def inventory(call: Call) -> RestoreInventory:
     return {
         "missing": [
             *(BackupIdentity(id=each.id, kind="image", name=each.name) for each in images),
-            *(each for each in records if each["state"] == DataState.MISSING),
+            *(each for each in records if each["state"] == DataState.MISSING.value),
         ],
         "unknown_hosts": found.unknown_hosts,
         "known": list(found.states),
@@ -131,7 +131,7 @@ def _records(
             "flavor": server.flavor.name,
             "is_shelved": server.host is None and server.launched_at is not None,
             "shelved_image": server.shelved_image,
-            "state": found.states[server.uuid],
+            "state": found.states[server.uuid].value,
         }
     devices = {device.volume_id: (each.uuid, device.boots) for each in all_servers for device in each.attached_volumes}
     for volume in all_volumes:
@@ -144,7 +144,7 @@ def _records(
             "size_gb": volume.size_gb,
             "server_id": server_id,
             "boots": boots,
-            "state": found.states[volume.id],
+            "state": found.states[volume.id].value,
         }
 
 
