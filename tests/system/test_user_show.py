@@ -5,7 +5,9 @@ import json
 import pytest
 
 from tests.system.cloud import running
+from tests.system.moves import Guest
 from tests.system.people import People
+from tests.system.recipes import reports
 from tests.system.teams import with_users
 from tests.system.turns import ONE_MACHINE
 
@@ -37,3 +39,10 @@ def test_a_move_and_a_removal_name_what_stays_and_the_next_command(site):
     assert (owned["status"], [each["gpus"] for each in owned["servers"]]) == ("removed", [1])
     assert [each["id"] for each in site.ok("GET", "/jetbridge/v1/former-users")["users"]] == [owned["id"]]
     assert "could not be found" in site.user("show", "nobody", code=3).err
+
+
+def test_a_server_has_the_state_that_the_list_shows(site):
+    train = site.launch("train", user="bo")
+    reports(Guest(site.cloud, train), "boot=done gpu-driver=done")
+    assert site.type("list", user="bo").out.splitlines()[1].split()[:2] == ["train", "ready"]
+    assert f"ready, holds 1 GPU  {train}" in site.user("show", "bo").out

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import shlex
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from contextlib import closing, suppress
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -12,7 +14,7 @@ import typer
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.options import ConfigFile, Json, StateDir
 from jetbridge.cli.shared.output import cell, note, plain_table, print_json, print_table
-from jetbridge.cli.shared.server_states import STATES
+from jetbridge.cli.shared.server_states import STATES, state_of
 from jetbridge.cli.shared.times import local_time
 from jetbridge.errors import JetbridgeError
 from jetbridge.reasons import counted
@@ -47,8 +49,20 @@ def show(name: UserName, as_json: Json = False, config_file: ConfigFile = None, 
     where = "was removed" if owned["project"] is None else f"is in project {owned['project']}"
     typer.echo(cell(f"{owned['name']} {where}"))
     keys = [("key pair", each, None, None, None) for each in owned["key_pairs"]]
-    print_table(_COLUMNS, [*(row for _, row in _rows(owned)), *keys], empty=cell(f"{owned['name']} owns nothing"))
+    listed = _listed_states(state_dir) if owned["servers"] else {}
+    print_table(
+        _COLUMNS, [*(row for _, row in _rows(owned, listed)), *keys], empty=cell(f"{owned['name']} owns nothing")
+    )
     _note_next_command(owned)
+
+
+def _listed_states(state_dir: Path | None) -> dict[str, str]:
+    """Return each server's state by its ID, as `jetbridge list` shows it. There are none while the service is down."""
+    from jetbridge.cli.admin.user_stores import connect_as_user
+
+    with suppress(CliError), closing(connect_as_user(state_dir)) as client:
+        return {each["id"]: state_of(each) for each in client.servers.list()}
+    return {}
 
 
 def report_left_behind(resources: Callable[[str], UserResources], name: str) -> None:
@@ -57,7 +71,7 @@ def report_left_behind(resources: Callable[[str], UserResources], name: str) -> 
         owned = resources(name)
     except (CliError, JetbridgeError):  # no database, an older service, or callers who have ended their own access
         return
-    if rows := [list(map(cell, row)) for each, row in _rows(owned) if each["left_behind"]]:
+    if rows := [list(map(cell, row)) for each, row in _rows(owned, {}) if each["left_behind"]]:
         note(cell(f"{name} leaves this behind:"))
         sys.stderr.write(plain_table(_COLUMNS, rows))
         _note_next_command(owned)
@@ -85,12 +99,12 @@ def _note_next_command(owned: UserResources) -> None:
         note("until then, their GPUs stay held or reserved. Without --to, the command only frees them")
 
 
-def _rows(owned: UserResources) -> Iterator[tuple[OwnedResource, tuple[str | None, ...]]]:
+def _rows(owned: UserResources, listed: Mapping[str, str]) -> Iterator[tuple[OwnedResource, tuple[str | None, ...]]]:
     def row(kind: str, each: OwnedResource, details: str | None = None) -> tuple[OwnedResource, tuple[str | None, ...]]:
         return each, (kind, each["name"] or None, each["project"], details, each["id"])
 
     for server in owned["servers"]:
-        yield row("server", server, _state(server))
+        yield row("server", server, _details(server, listed))
     for volume in owned["volumes"]:
         yield row("snapshot" if volume["is_snapshot"] else "volume", volume, f"{volume['size_gb']} GiB")
     for booked in owned["reservations"]:
@@ -99,6 +113,11 @@ def _rows(owned: UserResources) -> Iterator[tuple[OwnedResource, tuple[str | Non
     yield from (row("floating IP", each) for each in owned["floating_ips"])
 
 
-def _state(server: OwnedServer) -> str:
-    state, gpus = STATES.get(server["state"], server["state"]), server["gpus"]
+def _details(server: OwnedServer, listed: Mapping[str, str]) -> str:
+    state, gpus = listed.get(server["id"]) or _stored_state(server), server["gpus"]
     return f"{state}, holds {counted(gpus, 'GPU')}" if gpus else state
+
+
+def _stored_state(server: OwnedServer) -> str:
+    state = server["state"]
+    return state if state == "waiting" else STATES.get(state, state)
