@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from functools import partial
-
 from jetbridge.compute.devices.base import Fit
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import compute_nodes
@@ -11,13 +9,12 @@ from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.host_states import host_state, resources_without_claim
 from jetbridge.errors import ClaimLost, ComputeResourcesUnavailable
-from jetbridge.model.capacity import capacity_refusals, numa_limits
 from jetbridge.model.claim import Claim
+from jetbridge.model.fitting import fit_on_host
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.verdict import Selection
-from jetbridge.numa.fit import fit_server
 from jetbridge.pci.fit import Refusal
-from jetbridge.pci.keep import fit_keeping, owned_by
+from jetbridge.pci.keep import owned_by
 from jetbridge.pci.pool import pools_of
 from jetbridge.placement.groups import provider_choice
 
@@ -35,24 +32,16 @@ def fit_claim(
         require_discovered(node)
     usage, guests, devices = resources_without_claim(conn, node.id, predecessor, spec)
     state = host_state(node, usage, guests, frozenset(), pools_of(devices))
-    fit = partial(
-        fit_server,
-        state.numa,
-        spec.numa_topology,
-        requests=spec.pci_requests,
-        providers=provider_choice(spec.pci_requests, spec.groups, selection.providers),
-        limits=numa_limits(state, spec),
+    fitted = fit_on_host(
+        state,
+        spec,
         packing=host.settings.packing_host_numa_cells_allocation_strategy,
+        providers=provider_choice(spec.pci_requests, spec.groups, selection.providers),
+        owned=owned_by(devices, predecessor.uuid) if predecessor else {},
     )
-    fitted = fit_keeping(state.pools or (), owned_by(devices, predecessor.uuid) if predecessor else {}, fit)
-    # a fitted topology has concrete page sizes
-    topology = spec.numa_topology if isinstance(fitted, Refusal) else fitted.guest
-    reasons = capacity_refusals(state, spec.flavor, topology, pins_memory=spec.pins_memory)
-    if isinstance(fitted, Refusal):
-        reasons += fitted.reasons
-    elif not reasons:
+    if not isinstance(fitted, Refusal):
         return Fit(node, fitted.guest, devices, fitted.choice, predecessor)
-    text = f"on host {node.host}: " + "; ".join(reason.text for reason in reasons)
+    text = f"on host {node.host}: " + "; ".join(reason.text for reason in fitted.reasons)
     if node.generation - 1 != selection.generation:  # taking the lock incremented the generation
         raise ClaimLost(reason=text)
     raise ComputeResourcesUnavailable(reason=text)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 
@@ -10,21 +9,14 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.db import claims, operations, restore_holds, restores, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.server_filter import ServerFilter
-from jetbridge.errors import DomainNotFound, JetbridgeError
+from jetbridge.errors import DomainNotFound
 from jetbridge.model.claim import Role
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import WORKFLOWS
-from jetbridge.virt.children import paths_of
 from jetbridge.virt.connection import DomainInfo
-from jetbridge.virt.guest import host_backed_paths, hostdevs_of, mdevs_of
-from jetbridge.virt.nodedev import parse_node_device
-
-logger = logging.getLogger(__name__)
-
-Holders = Mapping[str, DomainInfo]
-"""The domain that uses each PCI address or mdev UUID."""
-
-RUNNING = ("running", "paused")
+from jetbridge.virt.holders import RUNNING as RUNNING
+from jetbridge.virt.holders import Holders as Holders
+from jetbridge.virt.holders import read_holders
 
 
 def known_servers(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:
@@ -113,23 +105,7 @@ def holders_of(host: AgentHost, domains: Collection[DomainInfo]) -> Holders:
 
 
 def devices_of(host: AgentHost, domains: Iterable[DomainInfo]) -> Holders:
-    holders: dict[str, DomainInfo] = {}
-    by_path: dict[str, DomainInfo] = {}
-    for info in sorted(domains, key=lambda info: info.state in RUNNING):  # a running guest wins
-        try:
-            xml = host.connection.domain_xml(info.name)
-        except DomainNotFound:
-            continue
-        try:
-            holders.update(dict.fromkeys((*hostdevs_of(xml), *mdevs_of(xml)), info))
-            by_path.update(dict.fromkeys(host_backed_paths(xml), info))
-        except JetbridgeError as error:
-            logger.warning("Domain %s on host %s can't be read: %s", info.name, host.name, error)
-    if by_path:
-        documents = [parse_node_device(document) for document in host.connection.node_devices()]
-        addresses = paths_of(documents, host.files)
-        holders.update({addresses[path]: info for path, info in by_path.items() if path in addresses})
-    return holders
+    return read_holders(host.connection, host.files, domains)
 
 
 def orphaned_domains(

@@ -98,7 +98,12 @@ def load_fleet(path: Path) -> Fleet:
         raise InvalidFleet(path=path, reason=f"can't be read: {error.strerror or error}") from error
     except NotText as error:
         raise InvalidFleet(path=path, reason=str(error)) from error
-    top = Section(str(path), "", read_yaml(str(path), text))
+    return parse_fleet(read_yaml(str(path), text), path)
+
+
+def parse_fleet(content: object, path: Path) -> Fleet:
+    """Validate the content of a fleet file, whose scalars are all text. Raises like ``load_fleet``."""
+    top = Section(str(path), "", content)
     config = _options(top.section("config"))
     hosts: dict[str, FleetHost] = {}
     for section in top.sections("hosts"):

@@ -21,6 +21,7 @@ from jetbridge.virt.guest.bars import device_problems, machine_of
 from jetbridge.virt.guest.cds import NO_DRIVES, GuestCds
 from jetbridge.virt.guest.disks import GuestFiles, disk_controllers, disks
 from jetbridge.virt.guest.gpu_nodes import GpuNodes, recorded, with_nodes
+from jetbridge.virt.guest.hostdevs import with_one_ramfb
 from jetbridge.virt.guest.nics import GuestNic, tuned_element
 from jetbridge.virt.guest.options import GuestOptions
 from jetbridge.virt.guest.pci_layout import with_pci_layout
@@ -162,7 +163,7 @@ def guest_spec(
         controllers=(*disk_controllers(drives, settings), *_pcie_ports(options, machine)),
         interfaces=interfaces,
         hostdevs=(*devices.hostdevs, *nic_hostdevs),
-        mdevs=_with_one_ramfb(devices.mdevs),
+        mdevs=with_one_ramfb(devices.mdevs),
         filesystems=devices.filesystems,
     )
 
@@ -242,12 +243,6 @@ def _with_roms(guest: GuestSpec, roms: Mapping[str, str]) -> GuestSpec:
         hostdevs=tuple(replace(each, rom_file=roms.get(str(each.source))) for each in guest.hostdevs),
         interfaces=tuple(replace(each, rom_file=roms.get(str(each.address))) for each in guest.interfaces),
     )
-
-
-def _with_one_ramfb(mdevs: Sequence[MdevHostdev]) -> tuple[MdevHostdev, ...]:
-    """Leave ramfb on the first device that has it. A guest has only one boot framebuffer."""
-    first = next((mdev for mdev in mdevs if mdev.ramfb), None)
-    return tuple(mdev if mdev is first else replace(mdev, ramfb=None) for mdev in mdevs)
 
 
 def _identity(server: Server, gpu_nodes: GpuNodes) -> Identity:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
@@ -16,9 +16,7 @@ from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.db import accelerators, compute_nodes, device_health, pci_devices, used_devices
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, InvalidConfiguration
-from jetbridge.pci.assessment import related
 from jetbridge.pci.device_spec import DeviceSpec
-from jetbridge.pci.health import allowed_by
 from jetbridge.pci.iommu import Report, Reports, slot_of
 from jetbridge.pci.lint import shadowed_specs, suspicious_keys
 from jetbridge.pci.renumber import Moves, find_moves, renumbered, renumbered_records, renumbered_use
@@ -26,9 +24,7 @@ from jetbridge.pci.survey import Records, Survey, apply_survey
 from jetbridge.pci.sync import SyncResult, mark_unknown, synchronise
 from jetbridge.virt.capabilities import nearest_cpu_nodes
 from jetbridge.virt.connection import HypervisorVersion
-from jetbridge.virt.device_state import device_state
-from jetbridge.virt.read_ahead import read_ahead
-from jetbridge.virt.usage import read_usage
+from jetbridge.virt.survey import read_survey
 
 logger = logging.getLogger(__name__)
 
@@ -72,25 +68,10 @@ def examine(host: AgentHost, scan: Scan) -> Scan:
     """Read the health, host usage and NVLink groups of the configured devices. Raises ``HypervisorError``."""
     reports = {row["address"]: row for row in scan.reports or ()}
     fabric, nodes = partitions.read_fabric(host, reports), nearest_cpu_nodes(host.connection.capabilities())
-    reports = {address: _with_locality(report, fabric.groups, nodes) for address, report in reports.items()}
-    allowed = allowed_by(host.specs.refresh(), reports)
-    watched = (allowed.keys() | scan.watched) & reports.keys()
-    watched |= {reports[address].get("parent_addr", address) for address in watched} & reports.keys()
-    files = read_ahead(host.files, "health and usage")
-    states = {address: device_state(reports[address], files) for address in sorted(watched)}
-    usage = read_usage(related({*allowed, *scan.whole}, reports), files)
-    survey = Survey(host.name, reports, allowed, scan.whole, states, fabric, usage)
-    return replace(scan, reports=list(reports.values()), survey=survey)
-
-
-def _with_locality(report: Report, groups: Mapping[str, str], cpu_nodes: Mapping[int, int | None]) -> Report:
-    """Add the NVLink group. A device on a NUMA node without CPUs counts for the nearest node that has some."""
-    located, node = dict(report), report["numa_node"]
-    if group := groups.get(report.get("parent_addr") or report["address"]):
-        located["fabric"] = group
-    if node in cpu_nodes:
-        located.update(numa_node=cpu_nodes[node], memory_node=node)
-    return located
+    survey = read_survey(
+        host.name, reports, host.files, host.specs.refresh(), fabric, nodes, watched=scan.watched, whole=scan.whole
+    )
+    return replace(scan, reports=list(survey.reports.values()), survey=survey)
 
 
 def store_devices(host: AgentHost, node_id: int, survey: Survey | None, *, starting: bool) -> None:

@@ -57,7 +57,8 @@ from jetbridge.pci.report import identity_mismatch
 from jetbridge.pci.request import PciRequest
 from jetbridge.pci.start_failures import Cards
 from jetbridge.pci.used import is_drive
-from jetbridge.virt.guest import GuestDevices, PciHostdev, read_address
+from jetbridge.virt.guest import GuestDevices
+from jetbridge.virt.guest.hostdevs import pci_hostdevs
 from jetbridge.virt.guest.pci_layout import DeviceFacts
 from jetbridge.virt.usage import read_usage
 from jetbridge.virt.vfio import physical_functions_with_vfs
@@ -231,16 +232,11 @@ class PciDriver(
 
 
 def passed_through(server_uuid: str, requests: Sequence[PciRequest], devices: Sequence[PciDevice]) -> GuestDevices:
-    """Return the devices in the order of their requests. Those of ports reach the guest as NICs."""
+    """Return the server's ``<hostdev>`` elements, and the facts that lay out all its devices, those of ports too."""
     request_ids = {request.request_id for request in requests}
     port_request_ids = {request.request_id for request in requests if request.from_port}  # each can be detached alone
     return GuestDevices(
-        hostdevs=tuple(
-            PciHostdev(managed=device.managed, source=read_address(device.address))
-            for request in requests
-            for device in devices
-            if device.request_id == request.request_id and not request.from_port
-        ),
+        hostdevs=pci_hostdevs(requests, devices),
         facts={
             device.address: DeviceFacts.of(
                 {

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import json
 import logging
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 
 from jetbridge.compute import guest_warnings, store
 from jetbridge.compute.devices.pci.used import device_use
@@ -18,6 +16,7 @@ from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.port import VnicType
 from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.holders import changed_conditions, is_used_by_other_guest
 
 logger = logging.getLogger(__name__)
 
@@ -37,7 +36,7 @@ def mark_held_devices(host: AgentHost, node_id: int, *, starting: bool = False) 
     holders = holders_of(host, domains)
     # A device that an unknown guest releases is cleaned like one that a server releases.
     unrecorded = [
-        each for each in devices if _is_used_by_other_guest(each, holders) and each.address not in recorded_uses
+        each for each in devices if is_used_by_other_guest(each, holders) and each.address not in recorded_uses
     ]
     marked, uses = changed_conditions(devices, holders), [use for each in unrecorded if (use := device_use(host, each))]
 
@@ -63,28 +62,6 @@ def mark_held_devices(host: AgentHost, node_id: int, *, starting: bool = False) 
         missing = _missing(host, node_id, devices, holders, domains)
         if not missing or store.node(host).generation == generation:  # else a release may have ended meanwhile
             _warn_of_missing(host, missing)
-
-
-def changed_conditions(devices: Sequence[PciDevice], held: Holders) -> tuple[PciDevice, ...]:
-    """Return the devices whose condition changes. If a VF is held, its PF is marked too, and the reverse."""
-    foreign = {device.address for device in devices if _is_used_by_other_guest(device, held)}
-    foreign_pfs = {device.parent_addr for device in devices if device.address in foreign and device.parent_addr}
-    in_foreign_guests = foreign | (held.keys() - {device.address for device in devices})
-    changed = []
-    for device in devices:
-        is_held = device.address in foreign | foreign_pfs or device.parent_addr in foreign
-        iommu_group = json.loads(device.extra_info.get("iommu_members", "[]")) if in_foreign_guests else ()
-        is_held |= any(each in in_foreign_guests and held[each].uuid != device.instance_uuid for each in iommu_group)
-        if is_held and device.condition in (Condition.OK, Condition.CLEANING):
-            changed.append(replace(device, condition=Condition.HELD))
-        elif not is_held and device.condition is Condition.HELD:
-            changed.append(replace(device, condition=Condition.OK))
-    return tuple(changed)
-
-
-def _is_used_by_other_guest(device: PciDevice, holders: Holders) -> bool:
-    holder = holders.get(device.address)
-    return holder is not None and holder.uuid != device.instance_uuid
 
 
 def _log_held(host: AgentHost, device: PciDevice, holders: Holders) -> None:

@@ -36,9 +36,9 @@ from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.providers import VGPU_CARD, ProviderRecord
 from jetbridge.mdev.choice import VgpuRequest, choose
-from jetbridge.mdev.config import TypeOptions, VgpuConfig
+from jetbridge.mdev.config import VgpuConfig
 from jetbridge.mdev.marks import marked
-from jetbridge.mdev.values import HostVgpus, Kind, State, Vgpu, address_of
+from jetbridge.mdev.values import HostVgpus, State, Vgpu, address_of
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import ObservedProvider
@@ -46,7 +46,8 @@ from jetbridge.model.verdict import Selection
 from jetbridge.pci.iommu import Report, is_gpu
 from jetbridge.pci.renumber import Moves, new_address
 from jetbridge.pci.start_failures import Cards
-from jetbridge.virt.guest import GuestDevices, MdevHostdev, PciHostdev, read_address
+from jetbridge.virt.guest import GuestDevices
+from jetbridge.virt.guest.hostdevs import vgpu_hostdevs
 from jetbridge.virt.node_xml import pci_node_name
 from jetbridge.virt.vgpus import host_vgpus
 
@@ -183,16 +184,9 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
         lifecycle.create_missing(self.host, context, claim)
 
     def guest_devices(self, context: RequestContext, claim: Claim) -> GuestDevices:
-        owned, options = self._vgpus(claim), self.host.settings.mdev_types
-        # Not managed: the vendor driver that sets a VF's type also exposes it to VFIO, so it must stay bound.
-        vfs = [PciHostdev(source=read_address(each.held_as), managed=False) for each in owned if each.kind is Kind.VFIO]
-        mdev_options = {each.uuid: options.get(each.type, TypeOptions()) for each in owned if each.kind is Kind.MDEV}
-        mdevs = [
-            MdevHostdev(uuid=uuid, display=each.display or None, ramfb=each.ramfb or None)
-            for uuid, each in mdev_options.items()
-        ]
+        vfs, mdevs = vgpu_hostdevs(self._vgpus(claim), self.host.settings.mdev_types)
         facts = function_facts(self.host, context, claim, self.functions(claim))
-        return GuestDevices(tuple(vfs), tuple(mdevs), facts=facts)
+        return GuestDevices(vfs, mdevs, facts=facts)
 
     def functions(self, claim: Claim) -> Mapping[str, str]:
         return {vgpu.held_as: vgpu.address for vgpu in self._vgpus(claim) if vgpu.address}
