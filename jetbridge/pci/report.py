@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable, Mapping
 from dataclasses import fields, replace
 from typing import Any
 
+from jetbridge.errors import Invalid
 from jetbridge.pci.address import PciAddress
 from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.device_spec import DeviceSpec, card_serial
@@ -32,6 +34,20 @@ _REPORTED_EXTRAS = frozenset(
         "memory_node",
     }
 )
+_ID = re.compile("[0-9a-fA-F]{4}")
+
+
+def checked_report(report: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the report with its IDs in lower case. Raises ``Invalid``, because a program may have written it."""
+    address = report.get("address")
+    if not isinstance(address, str):
+        raise Invalid(f'A device report has address={address!r}: write a PCI address, such as "0000:3b:00.0".')
+    for name in ("vendor_id", "product_id"):
+        if not (isinstance(report.get(name), str) and _ID.fullmatch(report[name])):
+            raise Invalid(f'Device {address} has {name}={report.get(name)!r}: write four hex digits, such as "10de".')
+    if report.get("dev_type") not in tuple(DeviceType):
+        raise Invalid(f"Device {address} has dev_type={report.get('dev_type')!r}: write {' or '.join(DeviceType)}.")
+    return {**report, "vendor_id": report["vendor_id"].lower(), "product_id": report["product_id"].lower()}
 
 
 def create_device(

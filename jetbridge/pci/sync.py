@@ -18,7 +18,7 @@ from jetbridge.pci import device as device_states
 from jetbridge.pci.address import PciAddress
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.device_spec import DeviceSpec, first_match
-from jetbridge.pci.report import create_device, identity_mismatch, update_device
+from jetbridge.pci.report import checked_report, create_device, identity_mismatch, update_device
 
 logger = logging.getLogger(__name__)
 
@@ -155,7 +155,7 @@ def _matched(
     reported: dict[str, Report] = {}
     matched: dict[str, tuple[Report, DeviceSpec]] = {}
     skipped: list[str] = []
-    for report in reports:
+    for report in map(checked_report, reports):
         try:
             address = str(PciAddress.parse(report["address"]))
             spec = first_match(specs, report)
