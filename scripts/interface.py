@@ -11,9 +11,11 @@ import inspect
 import pkgutil
 import re
 import tempfile
+import textwrap
 from collections.abc import Iterable, Iterator
 from importlib import import_module
 from importlib.util import find_spec
+from operator import attrgetter
 from pathlib import Path
 from typing import Any
 
@@ -29,6 +31,10 @@ from jetbridge.service.allinone import AllInOne
 
 PUBLIC_PACKAGES = ("pci", "numa", "mdev", "model", "config")
 PUBLIC_MODULES = ("errors", "reasons", "service.allinone")
+"""The releases without ``jetbridge.core`` promised every name of these. Later ones promise only what they document."""
+PAGES = ("docs/how-to/python-client.md", "docs/how-to/core-library.md")
+SERVERS = "client.resources.servers:Servers"
+"""The class of ``client.servers``, whose methods the client's page lists in a table."""
 
 
 def commands(name: str = "jetbridge", command: Any = None) -> Iterator[str]:
@@ -80,8 +86,41 @@ def _query_names(declared: Iterable[Any]) -> Iterator[str]:
             yield parameter.alias
 
 
-def python_names() -> Iterator[str]:
+def python_names(project: Path) -> Iterator[str]:
     """List each public name. A function or class is followed by its parameters, with ``*`` before keyword-only ones."""
+    if (project / "jetbridge/core").is_dir():
+        for name in import_module("jetbridge.core").__all__:
+            yield from _documented("core", name, with_members=True)
+    else:
+        yield from _names_of_whole_packages()
+    for page in filter(Path.exists, (project / each for each in PAGES)):
+        yield from _names_on_page(page.read_text())
+
+
+def _names_on_page(text: str) -> Iterator[str]:
+    """List the names that a page imports or writes with their module, and the methods in its table."""
+    for path, names in re.findall(r"^from jetbridge\.([\w.]+) import (.+)$", text, re.M):
+        for name in names.split(", "):
+            yield from _documented(path, name)
+    for path, name in re.findall(r"`jetbridge\.([\w.]+)\.([A-Z]\w+)`", text):
+        yield from _documented(path, name, with_members=True)
+    table = text.partition("## Methods of `client.servers`")[2].partition("\n## ")[0]
+    path, _, class_name = SERVERS.partition(":")
+    for calls in re.findall(r"^\| (`.*?) \|", table, re.M):
+        yield "name client.api:Client.servers"
+        for name in re.findall(r"`(\w+)\(", calls):
+            yield from _documented(path, f"{class_name}.{name}")
+
+
+def _documented(path: str, name: str, *, with_members: bool = False) -> Iterator[str]:
+    value = attrgetter(name)(import_module(f"jetbridge.{path}"))
+    (statement,) = ast.parse(textwrap.dedent(inspect.getsource(value))).body
+    yield " ".join(["name", f"{path}:{name}", *_parameters(statement, value)])
+    if with_members and isinstance(statement, ast.ClassDef):
+        yield from (f"name {path}:{name}.{member}" for member in _members(value, statement))
+
+
+def _names_of_whole_packages() -> Iterator[str]:
     paths = list(PUBLIC_MODULES)
     for package in PUBLIC_PACKAGES:
         found = pkgutil.iter_modules(import_module(f"jetbridge.{package}").__path__)
@@ -157,7 +196,7 @@ def main() -> None:
             served = list(routes(route for each in applications for route in each.routes))
         finally:
             service.stop()
-    print(*commands(), *configuration_options(), *make_targets(Path()), *served, *python_names(), sep="\n")
+    print(*commands(), *configuration_options(), *make_targets(Path()), *served, *python_names(Path()), sep="\n")
 
 
 if __name__ == "__main__":

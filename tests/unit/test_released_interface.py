@@ -15,16 +15,30 @@ from jetbridge.model.volume_copy import VolumePlace
 from scripts import interface
 from scripts.console_types import result_schemas
 from scripts.reference import openapi_document
-from scripts.released import HEADER, LIST, PROJECT, split_parameters
+from scripts.released import DOCUMENTED, HEADER, LIST, PROJECT, merged, split_parameters
 
 FIRST_LINE, *ENTRIES = LIST.read_text().splitlines()
-NAMES = [entry.split()[1:] for entry in ENTRIES if entry.startswith("name ")]
+PROMISED = DOCUMENTED.read_text().splitlines()[1:]
+NAMES = [entry.split()[1:] for entry in (*ENTRIES, *PROMISED) if entry.startswith("name ")]
 SETTINGS = "config.settings:Settings"
 KEEP = "A release offered these, so they must go on working. Do not edit tests/data/released.txt."
 
 
 def test_the_list_is_that_of_all_releases():
     assert FIRST_LINE == HEADER, "run `.venv/bin/python -m scripts.released`"
+
+
+def test_a_name_becomes_public_only_on_purpose():
+    offered = sorted(merged([*PROMISED, *interface.python_names(PROJECT)]))
+    advice = "To promise these for ever, run `.venv/bin/python -m scripts.released --documented`."
+    assert [entry for entry in offered if entry not in PROMISED] == [], advice
+    assert {entry.split()[1].partition(":")[0].partition(".")[0] for entry in offered} == {"core", "client"}
+
+
+def test_the_list_has_what_the_released_pages_offered():
+    released = {entry.split()[1] for entry in ENTRIES if entry.startswith("name ")}
+    of_client = {"client.connection:connect", f"{interface.SERVERS}.launch", "client.waiting:WaitTimeout"}
+    assert {*of_client, "virt.guest.nics:element_xml", "virt.libvirt.files:LocalHostFiles"} <= released
 
 
 def declared_fields(schema, views, path=""):
