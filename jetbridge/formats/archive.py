@@ -28,6 +28,12 @@ Role = Literal["base", "root", "ephemeral", "volume", "nvram", "tpm"]
 """``base`` is the image under ``root``, which then holds only the guest's changes."""
 FIRMWARE_FILES: Mapping[Role, str] = {"nvram": "nvram.fd", "tpm": "tpm.saved"}
 """By role. A guest folder uses the same names."""
+FIRMWARE_FLAVOR_KEYS = {
+    "hw:tpm_version": "hw_tpm_version",
+    "hw:tpm_model": "hw_tpm_model",
+    "os:secure_boot": "os_secure_boot",
+}
+"""The flavor keys on which the firmware state depends. They travel as image properties, so that any flavor works."""
 
 _FIRMWARE_LIMITS = {"nvram": limits.EXPORT_NVRAM, "tpm": limits.EXPORT_TPM}
 _BLOCK = tarfile.BLOCKSIZE

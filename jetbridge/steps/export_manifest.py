@@ -10,20 +10,13 @@ from jetbridge.db import request_specs, security_groups
 from jetbridge.db.connection import Connection
 from jetbridge.extra_specs.buses import volume_bus
 from jetbridge.extra_specs.resolve import stored_settings
-from jetbridge.formats.archive import ExportedFlavor, ExportedVolume, Manifest
+from jetbridge.formats.archive import FIRMWARE_FLAVOR_KEYS, ExportedFlavor, ExportedVolume, Manifest
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.footprint import restored
 from jetbridge.model.hardware_version import EXPORT_PROPERTY
 from jetbridge.model.routed import NETWORK_ID, shown_name
 from jetbridge.model.security_group import DEFAULT_GROUP
 from jetbridge.model.server import Server
-
-FIRMWARE_FLAVOR_KEYS = {
-    "hw:tpm_version": "hw_tpm_version",
-    "hw:tpm_model": "hw_tpm_model",
-    "os:secure_boot": "os_secure_boot",
-}
-"""The flavor keys on which the firmware state depends. They travel as image properties, so that any flavor works."""
 
 
 def describe(conn: Connection, server: Server, now: datetime) -> Manifest:

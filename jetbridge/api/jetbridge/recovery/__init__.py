@@ -5,12 +5,13 @@ stages are in ``cli/machine/backups/everything.py``. It ends in the workflow ``r
 
     Command                   routes/                  Does the work
     backups run               archives.py, backups.py  the routes themselves
-    backups restore --all     restores.py              the route itself
+    backups restore --all     restores.py              from_archive/in_place.py
     backups restore NAME      imports.py               from_archive/server_copy.py, single_volume.py
     import                    imports.py               from_archive/import_plan.py, single_volume.py
     disks                     disks.py                 from_disk/unused_disks.py, disk_recovery.py
     adopt                     adoption.py              from_disk/unused_disks.py, disk_recovery.py
 
+``rules/`` decides what is refused and what is planned, without reading or writing anything.
 The docstring of each folder lists its files.
 """
 

@@ -9,5 +9,6 @@ Before the upload:
 The upload goes to the image store (``upload.py``) or straight to a host (``host_upload.py``).
 Then ``handover.py`` starts the workflow in which the server takes its disks.
 
-``server_copy.py`` runs these stages for a new server, and ``single_volume.py`` for a new volume.
+``in_place.py`` runs these stages for servers and volumes that keep their IDs, ``server_copy.py`` for a new server, and
+``single_volume.py`` for a new volume.
 """

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
 from pydantic import TypeAdapter, ValidationError
 
-from jetbridge import limits
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_create
 from jetbridge.api.compute.security_groups import with_groups
@@ -17,14 +15,11 @@ from jetbridge.api.compute.server_requests import CreateServer, NewServer, check
 from jetbridge.api.compute.server_shares import check_shares
 from jetbridge.api.fields import Description
 from jetbridge.api.jetbridge.diagnosis import find_flavor
-from jetbridge.api.validation import describe_validation, shorten
+from jetbridge.api.jetbridge.recovery.rules import saved_hardware
+from jetbridge.api.validation import describe_validation
 from jetbridge.db import flavors, servers, volume_lists
 from jetbridge.db.volume_lists import VolumeFilter
-from jetbridge.errors import Invalid, NotFound, NotSupported
-from jetbridge.extra_specs.cpus import cpu_topology
-from jetbridge.extra_specs.image_properties import BOOT_PROPERTIES, effective_properties
-from jetbridge.extra_specs.resolve import guest_settings
-from jetbridge.extra_specs.table import CPU_PARTS, flavor_key, image_key
+from jetbridge.errors import Invalid, NotFound
 from jetbridge.formats.archive import FIRMWARE_FILES, ExportedFlavor, Manifest, Member
 from jetbridge.image import fields
 from jetbridge.model import hardware_version
@@ -35,7 +30,6 @@ from jetbridge.model.network import Network
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.security_group import NO_GROUP
 from jetbridge.model.share import SHARE_HINT
-from jetbridge.model.space import GIB
 from jetbridge.network.nics import ResolvedNic, choose
 from jetbridge.network.ports import visible_networks
 from jetbridge.quota import disk_growth
@@ -43,8 +37,6 @@ from jetbridge.quota.images import image_allowance, require_space
 from jetbridge.reasons import some
 
 _VOLUME_NAMES = TypeAdapter(list[Description | None])
-GUEST_PROPERTY = re.compile(r"(hw_|os_(?!glance|hash_|hidden$)|trait:).+|architecture|img_hide_hypervisor_id")
-"""The image properties that an import keeps. The others describe the original image's data, or name other images."""
 
 
 @dataclass(frozen=True)
@@ -124,11 +116,11 @@ class ImportPlan:
 def plan(call: Call, manifest: Manifest, options: ImportOptions) -> ImportPlan:
     """Raises ``Invalid``, ``NotFound`` or ``Forbidden``, and changes nothing."""
     flavor = find_flavor(call, options.flavor) if options.flavor else _same_flavor(call, manifest.flavor)
-    flavor = _with_grown_disk(manifest, flavor)
-    _require_disk_fits(manifest, flavor)
+    flavor = saved_hardware.with_grown_disk(manifest, flavor)
+    saved_hardware.require_disk_fits(manifest, flavor)
     version = hardware_version.of_export(manifest.properties)
     name, base_disk = options.name or manifest.name, manifest.file("base") or manifest.file("root")
-    properties, warnings = _guest_properties(manifest, flavor)
+    properties, warnings = saved_hardware.guest_properties(manifest, flavor)
     disks = [each for each in manifest.files if each.role not in FIRMWARE_FILES]
     boot = base_disk or manifest.boot_volume
     images = {each.name: _image(call, name, each, properties if each is boot else {}) for each in disks}
@@ -217,79 +209,10 @@ def name_clashes(call: Call, server: str | None, volumes: Sequence[str | None]) 
     ]
 
 
-def _guest_properties(manifest: Manifest, flavor: Flavor) -> tuple[dict[str, str], tuple[str, ...]]:
-    """Return the properties that go with the flavor, and name the others. Raises if the guest needs one to boot."""
-    properties = {key: value for key, value in manifest.properties.items() if GUEST_PROPERTY.fullmatch(key)}
-    warnings: list[str] = []
-    while True:
-        try:
-            settings = guest_settings(flavor, effective_properties(flavor, properties))
-            break
-        except NotSupported as error:
-            # A conflict names the flavor's key, and the property that gives way to it has another spelling.
-            key = flavor_key(error.facts["key"]) or image_key(error.facts["key"])
-            name = next((each for each in (key.image if key else ()) if each in properties), None)
-            if name is None or name in BOOT_PROPERTIES:
-                raise
-            warnings.append(f"The server does not get {name}={shorten(properties.pop(name))}. {error.message}")
-    before = [properties.get(f"hw_cpu_{part}", "") for part in CPU_PARTS]
-    if all(before) and flavor.vcpus != manifest.flavor.vcpus:
-        now = " x ".join(map(str, cpu_topology(settings, flavor.vcpus, few_sockets=True)))
-        warnings.append(
-            f"The guest had {' x '.join(before)} sockets, cores and threads. With the {flavor.vcpus} vCPUs of flavor"
-            f" {flavor.name}, it has {now}."
-        )
-    return properties, tuple(warnings)
-
-
 def _same_flavor(call: Call, exported: ExportedFlavor) -> Flavor:
-    """Return the caller's flavor of the same name, or else one with the same sizes and extra specs."""
     with call.services.database.read() as conn:
         visible = flavors.find(conn, is_public=None, project_id=call.context.project_scope, include_disabled=False)
-    exported_values = (
-        exported.vcpus,
-        exported.memory_mb,
-        exported.root_gb,
-        exported.ephemeral_gb,
-        exported.extra_specs,
-    )
-    matches = [each for each in visible if each.name == exported.name] or [
-        each
-        for each in visible
-        if (each.vcpus, each.memory_mb, each.root_gb, each.ephemeral_gb, each.extra_specs) == exported_values
-    ]
-    if not matches:
-        keys = "".join(f", {shorten(key + '=' + value)}" for key, value in exported.extra_specs.items())
-        raise Invalid(
-            f"No flavor that you may use matches the export's flavor {exported.name!r}: {exported.vcpus} vCPUs,"
-            f" {exported.memory_mb} MiB, a disk of {exported.root_gb} GiB{keys}. Choose one of `openstack flavor list`"
-            " with --flavor."
-        )
-    return matches[0]
-
-
-def _with_grown_disk(manifest: Manifest, flavor: Flavor) -> Flavor:
-    """Return the new server's copy of the flavor. A root disk that exceeds the export's own flavor was grown."""
-    root = manifest.file("root")
-    if root is None or root.virtual_size <= manifest.flavor.root_gb * GIB:
-        return flavor
-    size_gb, image_gb = (-(-each.virtual_size // GIB) for each in (root, manifest.file("base") or root))
-    if size_gb > limits.ROOT_DISK_GB.maximum:
-        return flavor
-    return replace(flavor, image_gb=0 if flavor.root_gb else image_gb).grown_to(size_gb)
-
-
-def _require_disk_fits(manifest: Manifest, flavor: Flavor) -> None:
-    """Check the declared disk sizes before the upload. The host checks the real sizes again."""
-    root, ephemeral = manifest.file("root"), manifest.file("ephemeral")
-    image = manifest.file("base") or root
-    as_large_as_image = -(-image.virtual_size // GIB) if image else 0
-    for disk, size_gb in ((root, flavor.root_gb or as_large_as_image), (ephemeral, flavor.ephemeral_gb)):
-        if disk is not None and (disk.virtual_size > size_gb * GIB or not size_gb):
-            raise Invalid(
-                f"The export's {disk.role} disk needs {-(-disk.virtual_size // GIB)} GiB, but flavor {flavor.name} has"
-                f" {size_gb} GiB for it. Choose a larger flavor with --flavor."
-            )
+    return saved_hardware.same_flavor(exported, visible)
 
 
 def _image(call: Call, server_name: str, disk: Member, properties: dict[str, str]) -> Image:

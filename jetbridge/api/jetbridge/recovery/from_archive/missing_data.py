@@ -3,93 +3,78 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
 from datetime import datetime
 
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
+from jetbridge.api.jetbridge.recovery.rules import data_state
+from jetbridge.api.jetbridge.recovery.rules.data_state import Survey
 from jetbridge.db import backups, servers, services, volumes
 from jetbridge.db.clock import utcnow
 from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import JetbridgeError
 from jetbridge.image.snapshots import Snapshots
-from jetbridge.model.backup import DataState, Kind, Record, has_local_disks
+from jetbridge.model.backup import DataState, Kind, has_local_disks
 from jetbridge.model.image import ImageStatus
 from jetbridge.model.local_volume import LocalVolume
-from jetbridge.model.server import Server, TaskState
-from jetbridge.model.volume import VolumeStatus
+from jetbridge.model.server import Server
 from jetbridge.views.backups import BackupIdentity
 from jetbridge.views.restores import RestoreInventory, ServerDataRecord, VolumeDataRecord
 
 
-@dataclass
-class Survey:
-    """The state of each server and volume by ID. ``unknown_hosts`` has the reason for each that could not be asked."""
-
-    states: dict[str, DataState] = field(default_factory=dict)
-    unknown_hosts: dict[str, str] = field(default_factory=dict)
-
-    def lacks_data(self, key: str) -> bool:
-        return self.states[key] in (DataState.MISSING, DataState.EMPTY)
-
-
 def survey(call: Call, wanted: Sequence[Server], wanted_volumes: Sequence[LocalVolume]) -> Survey:
     """Ask the hosts. Everything on a host that is forced down or removed counts as lost."""
+    states: dict[str, DataState] = {}
+    held: dict[str, set[str]] = {}
+    for key, state, host in _without_asking_hosts(call, wanted, wanted_volumes):
+        if state is None:
+            held.setdefault(str(host), set()).add(key)
+        else:
+            states[key] = state
+    on_hosts = _ask_hosts(call, held)
+    states |= on_hosts.states
+    for server in wanted:
+        if states[server.uuid] is DataState.MISSING and not has_local_disks(server):
+            states[server.uuid] = DataState.EMPTY
+    return Survey(states, on_hosts.unknown_hosts)
+
+
+def _without_asking_hosts(
+    call: Call, wanted: Sequence[Server], wanted_volumes: Sequence[LocalVolume]
+) -> Iterator[tuple[str, DataState | None, str | None]]:
+    """Yield the ID, the state and the host of each. The state is None if only that host knows it."""
     with call.services.database.read() as conn:
         records = {each.id: backups.find(conn, each.id) for each in wanted_volumes if each.folder_id is None}
-    found = Survey()
-    held: dict[str, set[str]] = {}
     for server in wanted:
-        if server.task_state is TaskState.DELETING:
-            found.states[server.uuid] = DataState.INTACT
-        elif server.launched_at is None:
-            found.states[server.uuid] = DataState.INTACT if server.task_state else DataState.EMPTY
-        elif server.host is None:
-            found.states[server.uuid] = DataState.MISSING if _lacks_shelved_disk(call, server) else DataState.INTACT
-        else:
-            held.setdefault(server.host, set()).add(server.uuid)
+        state = data_state.of_server(server)
+        if state is None and server.host is None:
+            state = DataState.MISSING if _lacks_file(call, str(server.shelved_image)) else DataState.INTACT
+        yield server.uuid, state, server.host
     for volume in wanted_volumes:
-        if volume.status == VolumeStatus.DELETING:
-            found.states[volume.id] = DataState.INTACT
-        elif volume.folder_id is None:
-            found.states[volume.id] = _state_without_file(volume, records[volume.id])
-        else:
-            held.setdefault(str(volume.host), set()).add(volume.id)
-    _ask_hosts(call, held, found)
-    for server in wanted:
-        if found.states[server.uuid] is DataState.MISSING and not has_local_disks(server):
-            found.states[server.uuid] = DataState.EMPTY
-    return found
+        yield volume.id, data_state.of_volume(volume, records.get(volume.id)), volume.host
 
 
-def _ask_hosts(call: Call, held: dict[str, set[str]], found: Survey) -> None:
+def _ask_hosts(call: Call, held: dict[str, set[str]]) -> Survey:
     with call.services.database.read() as conn:
         agents, now = services.computes(conn), utcnow()
+    states: dict[str, DataState] = {}
+    unknown_hosts: dict[str, str] = {}
     for host, keys in sorted(held.items()):
         lost: set[str] = set()
         if host not in agents or agents[host].forced_down:
             lost = keys
         elif not agents[host].is_alive(now, call.services.settings.service_down_time):
-            found.unknown_hosts[host] = "It is down"
+            unknown_hosts[host] = "It is down"
         else:
             try:
                 bus = call.services.bus
                 reply = bus.call(call.context, "compute", "find_missing_data", {}, source=SOURCE, server=host)
                 lost = {*reply["servers"], *reply["volumes"]}
             except JetbridgeError as error:
-                found.unknown_hosts[host] = error.message.rstrip(".")
-        otherwise = DataState.UNKNOWN if host in found.unknown_hosts else DataState.INTACT
-        found.states |= {key: DataState.MISSING if key in lost else otherwise for key in keys}
-
-
-def _state_without_file(volume: LocalVolume, record: Record | None) -> DataState:
-    """A volume that once had data has neither a file nor a folder if its restore on a new host has failed."""
-    has_failed = volume.status == VolumeStatus.ERROR and record is not None and record.saved_at is not None
-    return DataState.MISSING if has_failed else DataState.EMPTY
-
-
-def _lacks_shelved_disk(call: Call, server: Server) -> bool:
-    return not server.flavor.volume_backed and (server.shelved_image is None or _lacks_file(call, server.shelved_image))
+                unknown_hosts[host] = error.message.rstrip(".")
+        otherwise = DataState.UNKNOWN if host in unknown_hosts else DataState.INTACT
+        states |= {key: DataState.MISSING if key in lost else otherwise for key in keys}
+    return Survey(states, unknown_hosts)
 
 
 def _lacks_file(call: Call, image_id: str) -> bool:
@@ -110,7 +95,7 @@ def inventory(call: Call) -> RestoreInventory:
             *(BackupIdentity(id=each.id, kind="image", name=each.name) for each in images),
             *(each for each in records if each["state"] == DataState.MISSING.value),
         ],
-        "unknown_hosts": found.unknown_hosts,
+        "unknown_hosts": dict(found.unknown_hosts),
         "known": list(found.states),
         "records": records,
         "saved_at": {key: _time(each.saved_at) for key, each in results.items() if each.saved_at},

@@ -12,6 +12,7 @@ from jetbridge.api.compute.block_devices import boot_device, node_of
 from jetbridge.api.compute.fit_check import fits_now
 from jetbridge.api.compute.server_workflows import next_spec
 from jetbridge.api.jetbridge.recovery.from_archive import import_plan
+from jetbridge.api.jetbridge.recovery.rules import destination, saved_hardware
 from jetbridge.db import (
     backups,
     block_devices,
@@ -30,24 +31,18 @@ from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.formats import archive
 from jetbridge.model import hardware_version
 from jetbridge.model.backup import Kind, Record
-from jetbridge.model.firmware import recorded, with_firmware, with_property
+from jetbridge.model.firmware import recorded, with_firmware
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.footprint import data_only, keeps_drive, reduced, reduced_like, restored
+from jetbridge.model.footprint import reduced, restored
 from jetbridge.model.guest_names import default_hostname
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.security_group import default_group_id
 from jetbridge.model.server import Footprint, PowerState, Server, VmState
-from jetbridge.model.space import GIB
 from jetbridge.model.workflow import ACTIONS
 from jetbridge.network.embedded import mac_address
 from jetbridge.network.groups import ensure_default
 from jetbridge.network.nics import nic_of
-from jetbridge.pci.device import Condition
-from jetbridge.pci.used import is_drive
-from jetbridge.steps.export_manifest import FIRMWARE_FLAVOR_KEYS
 from jetbridge.volume.slots import data_device
-
-_MAX_SIZE = 2**31 - 1  # of the database's columns
 
 
 @dataclass(frozen=True)
@@ -72,16 +67,18 @@ def of_record(call: Call, server: Server, manifest: archive.Manifest, *, is_newe
     if has_system:
         stored = with_firmware(stored, recorded(manifest.properties))
     flavor = _saved_flavor(call, manifest, server.flavor) if is_newer else server.flavor
-    properties = _properties(manifest, flavor, stored.image_properties) if has_system else stored.image_properties
+    properties = stored.image_properties
+    if has_system:
+        properties = saved_hardware.system_properties(manifest, flavor, properties)
     warnings: tuple[str, ...] = ()
     if (flavor, properties) != (server.flavor, stored.image_properties):
         try:
-            wanted = replace(stored, image_properties=properties)
-            return Draft(server, restored(next_spec(call, server, wanted, flavor=_holding(flavor, manifest))))
+            wanted, flavor = replace(stored, image_properties=properties), saved_hardware.holding(flavor, manifest)
+            return Draft(server, restored(next_spec(call, server, wanted, flavor=flavor)))
         except (Invalid, NotFound, Forbidden, NotSupported) as error:
             warnings = (f"It keeps the recorded flavor {server.flavor.name} and image properties. {error.message}",)
     spec = restored(next_spec(call, server, stored))
-    return Draft(server, replace(spec, flavor=_holding(spec.flavor, manifest)), warnings=warnings)
+    return Draft(server, replace(spec, flavor=saved_hardware.holding(spec.flavor, manifest)), warnings=warnings)
 
 
 def of_archive(call: Call, uuid: str, manifest: archive.Manifest, project: str, user: str) -> Draft:
@@ -89,7 +86,7 @@ def of_archive(call: Call, uuid: str, manifest: archive.Manifest, project: str, 
     member = replace(call.context, project=project, user=user, roles=frozenset({"member", "reader"}))
     nics, warnings = import_plan.saved_nics(replace(call, context=member, caller=call.context), manifest)
     described, now = import_plan.saved_description(manifest), utcnow()
-    flavor = _holding(_saved_flavor(call, manifest, None), manifest)
+    flavor = saved_hardware.holding(_saved_flavor(call, manifest, None), manifest)
     image_ref = None if flavor.volume_backed else call.services.new_id()  # like one whose image has been deleted
     server = Server(
         id=0,
@@ -114,15 +111,14 @@ def of_archive(call: Call, uuid: str, manifest: archive.Manifest, project: str, 
         networks=tuple(nic_of(nic, mac_address(f"{uuid}-{number}"), None) for number, nic in enumerate(nics)),
         request_id=call.context.request_id,
     )
-    blank = RequestSpec(uuid, project, flavor, image_ref, _properties(manifest, flavor, {}))
+    blank = RequestSpec(uuid, project, flavor, image_ref, saved_hardware.system_properties(manifest, flavor, {}))
     try:
         spec = next_spec(call, server, blank, flavor=flavor)
     except (Invalid, NotFound, Forbidden, NotSupported) as error:
         warnings += (f"Its flavor has no extra specs, and so no devices. Give it another. {error.message}",)
         flavor = replace(flavor, extra_specs={})
-        spec = next_spec(
-            call, server, replace(blank, image_properties=_properties(manifest, flavor, {})), flavor=flavor
-        )
+        blank = replace(blank, image_properties=saved_hardware.system_properties(manifest, flavor, {}))
+        spec = next_spec(call, server, blank, flavor=flavor)
     return Draft(replace(server, flavor=flavor), spec, is_new=True, warnings=warnings)
 
 
@@ -133,45 +129,9 @@ def _saved_at(manifest: archive.Manifest, now: datetime) -> datetime:
 
 
 def _saved_flavor(call: Call, manifest: archive.Manifest, own: Flavor | None) -> Flavor:
-    """Return the archive's flavor. The database lacks one that was created after its backup."""
-    saved = manifest.flavor
     with call.services.database.read() as conn:
         listed = flavors.find(conn, is_public=None, project_id=None, include_disabled=True)
-    sizes = (saved.vcpus, saved.memory_mb, saved.ephemeral_gb)
-    for each in filter(None, (own, *listed)):
-        if (each.name, each.vcpus, each.memory_mb, each.ephemeral_gb) == (saved.name, *sizes):
-            flavor = each
-            break
-    else:
-        if max(*sizes, saved.root_gb) > _MAX_SIZE or not (saved.vcpus and saved.memory_mb and len(saved.name) < 256):
-            raise Invalid("The archive's flavor is invalid. Nothing was restored.")
-        flavor = Flavor(0, saved.name, saved.name, *sizes[:2], saved.root_gb, sizes[2], extra_specs=saved.extra_specs)
-    if flavor is own:
-        return own
-    if manifest.file("root") is None:
-        return replace(flavor, volume_backed=True)
-    return flavor if flavor.root_gb else replace(flavor, image_gb=saved.root_gb)
-
-
-def _holding(flavor: Flavor, manifest: archive.Manifest) -> Flavor:
-    """Return the flavor with disks that hold those of the archive."""
-    disks = (manifest.file("root"), manifest.file("ephemeral"))
-    root_gb, ephemeral_gb = (-(-each.virtual_size // GIB) if each else 0 for each in disks)
-    if max(root_gb, ephemeral_gb) > _MAX_SIZE:
-        raise Invalid("The archive's disks are larger than a server's can be. Nothing was restored.")
-    return replace(flavor.grown_to(root_gb), ephemeral_gb=max(flavor.ephemeral_gb, ephemeral_gb))
-
-
-def _properties(manifest: archive.Manifest, flavor: Flavor, stored: Mapping[str, str]) -> dict[str, str]:
-    """Return the image properties with those that the saved system needs. They differ after a rebuild."""
-    from_flavor = {name for key, name in FIRMWARE_FLAVOR_KEYS.items() if key in flavor.extra_specs}
-
-    def is_of_system(name: str) -> bool:
-        return bool(import_plan.GUEST_PROPERTY.fullmatch(name)) and name not in from_flavor
-
-    kept = {name: value for name, value in stored.items() if not is_of_system(name)}
-    saved = {name: value for name, value in manifest.properties.items() if is_of_system(name)}
-    return with_property(kept | saved, recorded(manifest.properties))
+    return saved_hardware.saved_flavor(manifest, own, listed)
 
 
 def store(
@@ -229,23 +189,10 @@ def released(call: Call, draft: Draft) -> RequestSpec:
         if agent is None or agent.disabled or not agent.is_alive(utcnow(), settings.service_down_time):
             return reduced(draft.spec, Footprint.DISKS_ONLY, ())
         held, devices = request_specs.get(conn, server.uuid), pci_devices.of_instance(conn, server.uuid)
-    drives = [each for each in devices if is_drive(each.extra_info.get("class"))]
-    if any(each.condition is Condition.LOST for each in drives):
-        held = reduced(restored(held), Footprint.DISKS_ONLY, ())
-    elif not server.is_released:
-        held = reduced(held, Footprint.DISKS_ONLY, {str(each.request_id) for each in drives})
-    return replace(reduced_like(draft.spec, Footprint.DISKS_ONLY, held), force_host=server.host)
+    return destination.released_on_own_host(server, draft.spec, held, devices)
 
 
 def fitting(call: Call, draft: Draft) -> RequestSpec:
-    """Return the first request that fits a host: with its ports' devices and the server's rules, or else its data alone.
-
-    The server leaves its own host only for lack of space, and never if a drive there would then be erased.
-    """
-    spec = released(call, draft)
-    choices = [spec, data_only(spec)]
-    if spec.force_host is not None and not keeps_drive(spec):
-        choices += [replace(each, force_host=None) for each in choices]
-    elif draft.upload_host is not None:  # there, its disks need no copy
-        choices = [replace(each, force_host=host) for each in choices for host in (draft.upload_host, None)]
-    return next((each for each in choices[:-1] if fits_now(call, draft.server, ACTIONS["recovery"], each)), choices[-1])
+    """Return the best request that fits a host now, or else the most modest one."""
+    *better, modest = destination.requests_to_try(released(call, draft), draft.upload_host)
+    return next((each for each in better if fits_now(call, draft.server, ACTIONS["recovery"], each)), modest)

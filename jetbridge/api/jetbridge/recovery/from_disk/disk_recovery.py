@@ -16,7 +16,9 @@ from jetbridge.api.compute.server_create import requested_flavor
 from jetbridge.api.compute.server_workflows import next_spec
 from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.jetbridge.access import find_server
-from jetbridge.api.jetbridge.recovery.from_disk import guest_volumes, other_copies, unused_disks
+from jetbridge.api.jetbridge.recovery.from_disk import guest_volumes, other_copies
+from jetbridge.api.jetbridge.recovery.rules import after_recovery, disk_checks
+from jetbridge.api.jetbridge.recovery.rules.after_recovery import RUNNING
 from jetbridge.db import (
     adoption_goals,
     compute_nodes,
@@ -34,10 +36,9 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound, ServerNotFound
 from jetbridge.image import notes
 from jetbridge.model import firmware
-from jetbridge.model.cds import Cds
 from jetbridge.model.disk import DiskKind, ServerNote, UnusedDisk
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.footprint import data_only, reduced, releases_on_stop, wants_devices
+from jetbridge.model.footprint import data_only, reduced
 from jetbridge.model.image import Image, Visibility
 from jetbridge.model.image_use import images_of
 from jetbridge.model.operation import Operation
@@ -49,8 +50,6 @@ from jetbridge.network import recovered
 from jetbridge.network.nics import ResolvedNic, nic_of
 from jetbridge.steps import admission, noted_changes, workflows
 from jetbridge.steps.shares import provide_config_drive
-
-_RUNNING = ("running", "paused")
 
 
 @dataclass(frozen=True)
@@ -84,7 +83,7 @@ def recover(call: Call, disk: UnusedDisk, choices: Choices) -> Outcome:
             _adopt(call, disk.id, call.context.project)
         return Outcome()
     with call.services.database.read() as conn:
-        lost = unused_disks.deduplicated(lost_disks.listing(conn))
+        lost = disk_checks.deduplicated(lost_disks.listing(conn))
     if disk.volume is not None:
         return _recover_volume(call, disk, lost, choices)
     server, is_new = _server_for(call, disk, choices.server)
@@ -98,8 +97,8 @@ def recover(call: Call, disk: UnusedDisk, choices: Choices) -> Outcome:
     review = review_folder(disk, named, lost, _unverified_images(call, disk, spec, None if is_new else server))
     review = sum((_review_volume(call, each, lost) for each in volumes.lost), review)
     if not choices.dry_run:
-        _require_consent(disk, review, choices)
-        guest_volumes.require_none_moved(disk, lost)
+        disk_checks.require_consent(disk, review, choices.accept)
+        disk_checks.require_none_moved(disk, lost)
         images = (*images_of(spec.image_ref, spec.image_properties), *spec.cds.inserted)
         for image_id in (*images, *(() if disk.host else (disk.id,))):
             _adopt(call, image_id, server.project_id)
@@ -114,12 +113,12 @@ def _recover_volume(call: Call, disk: UnusedDisk, lost: Sequence[UnusedDisk], ch
         raise Invalid(
             f"Disk {disk.id} is a volume, which takes no --server, --flavor or --to-host. Attach it afterwards."
         )
-    is_other_copy = other_copies.is_other_copy(disk)
+    is_other_copy = disk_checks.is_other_copy(disk)
     review = (
         other_copies.review(call.services, call.context, disk) if is_other_copy else _review_volume(call, disk, lost)
     )
     if not choices.dry_run:
-        _require_consent(disk, review, choices)
+        disk_checks.require_consent(disk, review, choices.accept)
         if is_other_copy:
             other_copies.adopt(call.services, call.context, disk)
         else:
@@ -150,14 +149,6 @@ def _unverified_images(call: Call, disk: UnusedDisk, spec: RequestSpec, known: S
         if (image or file) and not is_public:
             found[image_id] = image.owner if image else "unknown"
     return found
-
-
-def _require_consent(disk: UnusedDisk, review: Review, choices: Choices) -> None:
-    if risks := [each for each in review.risks if each not in choices.accept]:
-        raise Conflict(
-            f"Disk {disk.id} needs your consent: {'; '.join(risks)}. If you trust the host, run"
-            f" `jetbridge disks recover {disk.id} --host {disk.host}`, which asks."
-        )
 
 
 def _start(
@@ -204,12 +195,8 @@ def _start(
 
 
 def _is_to_run(conn: Connection, disk: UnusedDisk, server: Server) -> bool:
-    """An adoption knows whether the guest ran, also after a failed attempt has removed it."""
-    if disk.guest in _RUNNING:
-        return True
-    if disk.kind is DiskKind.LOST and (stored := adoption_goals.read(conn).get(server.uuid)):
-        return stored.goal.runs and disk.guest is None
-    return server.vm_state in (VmState.ACTIVE, VmState.PAUSED) or (disk.guest is None and server.host is None)
+    stored = adoption_goals.read(conn).get(server.uuid)
+    return after_recovery.is_to_run(disk, server, stored.goal if stored else None)
 
 
 def _describes(disk: UnusedDisk, server: Server) -> bool:
@@ -318,12 +305,12 @@ def _spec_for(call: Call, disk: UnusedDisk, server: Server, choices: Choices, is
 
 def _fitting(call: Call, disk: UnusedDisk, server: Server, spec: RequestSpec, *, is_new: bool) -> RequestSpec:
     """A guest that is off needs only its disk, even if guests that are yet to be adopted have all the host's memory."""
-    is_off_in_place = disk.kind is DiskKind.LOST and disk.guest not in _RUNNING and spec.force_host in (None, disk.host)
+    is_off_in_place = disk.kind is DiskKind.LOST and disk.guest not in RUNNING and spec.force_host in (None, disk.host)
     if spec.footprint is not Footprint.DISKS_ONLY or not is_off_in_place:
         return spec
     if is_new:  # the scheduler cannot be asked about a server without a row
         with call.services.database.read() as conn:
-            may_not_fit = any(each.host == disk.host and each.guest in _RUNNING for each in lost_disks.listing(conn))
+            may_not_fit = any(each.host == disk.host and each.guest in RUNNING for each in lost_disks.listing(conn))
     else:
         may_not_fit = not fits_now(call, server, ACTIONS["recovery"], spec)
     return replace(data_only(spec), force_host=disk.host) if may_not_fit else spec
@@ -334,7 +321,7 @@ def _with_system_of(call: Call, disk: UnusedDisk, disk_spec: RequestSpec | None,
     ran_with = None
     if disk_spec is not None:
         spec = replace(spec, image_ref=disk_spec.image_ref, image_properties=disk_spec.image_properties)
-        spec = replace(spec, cds=_trusted_cds(disk, disk_spec))
+        spec = replace(spec, cds=after_recovery.trusted_cds(disk, disk_spec))
         ran_with = firmware.recorded(disk_spec.image_properties)
     # The root disk can be read only over its own base, whatever the note or the database says.
     if disk.base is not None and disk.base != spec.image_ref:
@@ -351,7 +338,7 @@ def _returns_released(
 ) -> bool:
     """Return whether the server gets only its disks. Raises ``Invalid`` if it would lose a passed drive by that."""
     if is_new:
-        return asked or was_released(disk, spec)
+        return asked or after_recovery.was_released(disk, spec)
     if asked:
         with call.services.database.read() as conn:
             if mobility.has_drive(conn, server):
@@ -359,23 +346,10 @@ def _returns_released(
     return asked
 
 
-def _trusted_cds(disk: UnusedDisk, spec: RequestSpec) -> Cds:
-    """A joined host's word alone gets it no image, so those drives are empty. The server's own image is reviewed."""
-    images = (each if disk.verified or each == spec.image_ref else None for each in spec.cds.images)
-    return replace(spec.cds, images=tuple(images))
-
-
 def _must_stay(call: Call, disk: UnusedDisk, spec: RequestSpec) -> bool:
     """A host's word alone puts no server on another host. And only this host has a copy of a lost kernel."""
     boot_files = images_of(None, spec.image_properties)
     return not disk.verified or any(not (_image(call, each) or _unrecorded_file(call, each)) for each in boot_files)
-
-
-def was_released(disk: UnusedDisk, spec: RequestSpec) -> bool:
-    """Released servers can outnumber the host's GPUs, so they must not claim any."""
-    return (
-        disk.guest == "shutoff" and not disk.has_devices and (wants_devices(spec) or releases_on_stop(spec.full_flavor))
-    )
 
 
 def _chosen_flavor(call: Call, conn: Connection, key: str, *, earlier: Flavor) -> Flavor:

@@ -7,7 +7,8 @@ from dataclasses import dataclass, field, replace
 
 from jetbridge.api.call import Call
 from jetbridge.api.compute.block_devices import boot_device, node_of
-from jetbridge.api.jetbridge.recovery.from_disk.other_copies import is_other_copy
+from jetbridge.api.jetbridge.recovery.rules.after_recovery import GuestVolume, require_attachable
+from jetbridge.api.jetbridge.recovery.rules.disk_checks import is_other_copy
 from jetbridge.db import block_devices
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, NotFound
@@ -38,15 +39,6 @@ def recover(call: Call, disk: UnusedDisk) -> None:
     call.services.bus.call(call.context, "compute", "recover_volume", payload, source="api", server=disk.host)
 
 
-def require_none_moved(disk: UnusedDisk, unused: list[UnusedDisk]) -> None:
-    """Raise ``Conflict`` if the database has one of the guest's volumes on the host that it has left."""
-    for each in unused:
-        if is_other_copy(each) and each.host == disk.host and each.id in disk.volumes:
-            raise Conflict(
-                f"Volume {each.id} has moved with disk {disk.id}. Recover it first, or run `jetbridge adopt`."
-            )
-
-
 def plan(call: Call, disk: UnusedDisk, server: Server, spec: RequestSpec, unused: list[UnusedDisk]) -> VolumePlan:
     """Raises ``Conflict`` if the server cannot get its boot volume."""
     lost = {each.id: each for each in unused if each.volume and not is_other_copy(each) and each.host == disk.host}
@@ -56,10 +48,12 @@ def plan(call: Call, disk: UnusedDisk, server: Server, spec: RequestSpec, unused
         if volume_id in recorded:
             continue
         try:
-            found.hosts[volume_id] = _host_of(call, disk, server, volume_id, lost)
+            volume = _read(call, volume_id, lost)
+            require_attachable(volume, disk, server)
         except (Conflict, NotFound) as error:
             found.warnings.append(f"{error.message} The server does not get it.")
             continue
+        found.hosts[volume_id] = volume.host
         boots |= slot is None
         found.lost += [lost[volume_id]] if volume_id in lost else []
     if spec.flavor.volume_backed and not boots:
@@ -68,23 +62,12 @@ def plan(call: Call, disk: UnusedDisk, server: Server, spec: RequestSpec, unused
     return found
 
 
-def _host_of(
-    call: Call, disk: UnusedDisk, server: Server, volume_id: str, lost: Mapping[str, UnusedDisk]
-) -> str | None:
-    """Return the host of a volume that the server may have. A guest's definition cannot claim any other."""
-    if volume_id in lost and (note := lost[volume_id].volume) is not None:
-        project, host, holders, available = note.project_id, disk.host, set[str](), note.snapshot_of is None
-    else:
-        volume = call.services.volumes.get(call.context, volume_id)
-        holders = {each.server_uuid for each in volume.attachments}
-        project, host, available = volume.project_id, volume.host, volume.status == VolumeStatus.AVAILABLE
-    if holders == {server.uuid}:  # Cinder has outlived the database
-        return host
-    if project != server.project_id or host != disk.host:
-        raise Conflict(f"Volume {volume_id} belongs to another project, or is not stored on host {disk.host}.")
-    if not available:
-        raise Conflict(f"Volume {volume_id} is {f'attached to server {min(holders)}' if holders else 'not available'}.")
-    return host
+def _read(call: Call, volume_id: str, lost: Mapping[str, UnusedDisk]) -> GuestVolume:
+    if (file := lost.get(volume_id)) and (note := file.volume):
+        return GuestVolume(volume_id, note.project_id, file.host, is_available=note.snapshot_of is None)
+    volume = call.services.volumes.get(call.context, volume_id)
+    holders = frozenset(each.server_uuid for each in volume.attachments)
+    return GuestVolume(volume_id, volume.project_id, volume.host, volume.status == VolumeStatus.AVAILABLE, holders)
 
 
 def attach(

@@ -6,11 +6,12 @@ from collections import defaultdict
 from collections.abc import Iterable
 from contextlib import suppress
 
+from jetbridge.api.jetbridge.recovery.rules import disk_checks
 from jetbridge.api.services import ApiServices
 from jetbridge.db import services as service_rows
 from jetbridge.db import volume_copies, volume_places, volumes
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.disk import DiskKind, UnusedDisk, copy_name, note_of
 from jetbridge.model.recovery import Review, VolumeFile, review_other_copy
@@ -18,10 +19,6 @@ from jetbridge.model.space import GIB
 from jetbridge.model.volume_copy import CopyRole
 
 DISCARD_SECONDS = 120.0
-
-
-def is_other_copy(disk: UnusedDisk) -> bool:
-    return disk.kind is DiskKind.VOLUME_COPY or (disk.volume is not None and disk.volume.recorded_host is not None)
 
 
 def kept(conn: Connection, host: str | None, down_time: int) -> list[UnusedDisk]:
@@ -45,7 +42,7 @@ def recorded_files(
     """Ask the hosts that the database names for these files' volumes. The volumes of a host that is down are left out."""
     wanted, down_time = defaultdict(list), services.settings.service_down_time
     with services.database.read() as conn:
-        for disk in filter(is_other_copy, disks):
+        for disk in filter(disk_checks.is_other_copy, disks):
             volume = volumes.peek(conn, disk.volume_id)
             if volume and volume.host and volume_places.is_up(conn, volume.host, down_time):
                 wanted[volume.host].append(volume.id)
@@ -65,15 +62,10 @@ def review(services: ApiServices, context: RequestContext, disk: UnusedDisk) -> 
     """Raises ``Conflict`` if a guest could go on writing to the volume's recorded file."""
     state = recorded_files(services, context, [disk]).get(disk.volume_id)
     with services.database.read() as conn:
-        owner = (volume := volumes.peek(conn, disk.volume_id)) and volume.host
+        volume = volumes.peek(conn, disk.volume_id)
+        owner = volume.host if volume else None
         agent = service_rows.computes(conn, [owner]).get(owner) if owner else None
-    if state is VolumeFile.IN_USE:
-        raise Conflict(f"Volume {disk.volume_id} may be in use on host {owner}. Stop its server, and retry.")
-    if state is None and agent is not None and not agent.forced_down:
-        raise Conflict(
-            f"Volume {disk.volume_id} is on host {owner}, which is down. Retry when it is back, or power it off and run:"
-            f" openstack compute service set --down {owner} nova-compute"
-        )
+    disk_checks.require_no_writer(disk, state, owner, may_return=agent is not None and not agent.forced_down)
     return review_other_copy(disk, state)
 
 
@@ -90,8 +82,7 @@ def adopt(services: ApiServices, context: RequestContext, disk: UnusedDisk) -> N
 def discard(services: ApiServices, context: RequestContext, disk: UnusedDisk) -> None:
     """Raises ``Conflict`` for a file that may be its volume's only one."""
     state = recorded_files(services, context, [disk]).get(disk.volume_id)
-    if disk.kind is DiskKind.VOLUME and state in (None, VolumeFile.MISSING):
-        raise Conflict(f"Disk {disk.id} is a volume. Recover it, and then run `openstack volume delete {disk.id}`.")
+    disk_checks.require_spare(disk, state)
     _send(services, context, disk, "discard_volume_file")
 
 

@@ -7,13 +7,14 @@ from contextlib import suppress
 from datetime import UTC, datetime
 
 from jetbridge.api.jetbridge.recovery.from_disk import other_copies
+from jetbridge.api.jetbridge.recovery.rules import disk_checks
 from jetbridge.api.services import ApiServices
 from jetbridge.db import claims, host_credentials, lost_disks, operations, restore_holds, server_notes, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.server_filter import ServerFilter
-from jetbridge.errors import Conflict, JetbridgeError, NotFound
+from jetbridge.errors import JetbridgeError
 from jetbridge.image import notes
 from jetbridge.model import recovery
 from jetbridge.model.context import RequestContext
@@ -25,7 +26,7 @@ from jetbridge.views.audit import AuditFindingView
 def listing(services: ApiServices, context: RequestContext, host: str | None = None) -> list[UnusedDisk]:
     """Return the unused disks. With ``host``, return only that host's folders."""
     with services.database.read() as conn:
-        found = [*deduplicated(lost_disks.listing(conn, host)), *retained(conn, host)]
+        found = [*disk_checks.deduplicated(lost_disks.listing(conn, host)), *retained(conn, host)]
         found += other_copies.kept(conn, host, services.settings.service_down_time)
     return found if host else [*found, *images(services, context)]
 
@@ -38,27 +39,7 @@ def down_hosts(conn: Connection, service_down_time: int) -> list[str]:
 
 
 def find(services: ApiServices, context: RequestContext, disk_id: str, host: str | None) -> UnusedDisk:
-    found = [disk for disk in listing(services, context, host) if disk.id == disk_id]
-    found = [disk for disk in found if disk.host is None] or found  # a host must not hide an image by taking its ID
-    if not found:
-        raise NotFound(f"There is no unused disk {disk_id}{f' on host {host}' if host else ''}. See `jetbridge disks`.")
-    if len(found) > 1:
-        raise Conflict(f"Hosts {', '.join(str(disk.host) for disk in found)} each have a disk {disk_id}. Add --host.")
-    return found[0]
-
-
-def deduplicated(disks: list[UnusedDisk]) -> list[UnusedDisk]:
-    """List each folder once, although all hosts on shared storage report it. Prefer the host that runs its guest.
-
-    A joined host cannot hide another host's guest by reporting the same storage.
-    """
-    ranked = sorted(disks, key=lambda disk: (disk.guest is not None, disk.guest != "shutoff"))
-    chosen = {(disk.storage, disk.id, disk.server): disk for disk in ranked}
-    return [
-        disk
-        for disk in disks
-        if (best := chosen[disk.storage, disk.id, disk.server]) is disk or disk.volume or (best.joined and disk.guest)
-    ]
+    return disk_checks.named(listing(services, context, host), disk_id, host)
 
 
 def latest(services: ApiServices, context: RequestContext, disks: list[UnusedDisk]) -> list[UnusedDisk]:

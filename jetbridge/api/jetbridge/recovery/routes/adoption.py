@@ -7,7 +7,6 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from contextvars import copy_context
 from dataclasses import replace
-from datetime import timedelta
 from functools import partial
 
 from fastapi import APIRouter, Response
@@ -17,6 +16,7 @@ from jetbridge.api.compute import server_flavors, server_workflows
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.audit import AUDIT_SECONDS, HOSTS_AT_ONCE
 from jetbridge.api.jetbridge.recovery.from_disk import disk_recovery, unused_disks
+from jetbridge.api.jetbridge.recovery.rules import adoption_items, after_recovery
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import actions, adoption_goals, mobility, notices, request_specs, restore_holds, servers, services
@@ -31,18 +31,13 @@ from jetbridge.model.adoption import Change, Goal, Item
 from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.footprint import wants_devices
 from jetbridge.model.notice import Kind, for_owner
-from jetbridge.model.server import Server, VmState
+from jetbridge.model.server import Server
 from jetbridge.rpc.bus import Payload
 from jetbridge.sentences import Sentence
 from jetbridge.steps import lost_cards
 from jetbridge.views.adoption import AdoptionChange, AdoptionPlan, ChangeNotKept
 
 router = APIRouter(prefix=PREFIX)
-
-START_OWED_FOR = timedelta(days=7)
-"""After that, the owner has evidently done without the server."""
-
-_CHANGES = {Goal.RELEASED: Change.RELEASED, Goal.SHELVED: Change.SHELVED}
 
 
 @router.post("/adoption-plan", dependencies=[needs("jetbridge:disks:recover")], **returns(AdoptionPlan))
@@ -62,7 +57,8 @@ def plan(call: ComputeCall, begin: bool = False) -> AdoptionPlan:
     replaced = {item.id for item in items if item.disk}
     items += [each for each in _items_of_hosts(call, reports, disks, unseen) if each.id not in replaced]
     items = [adoption.with_lost_cards(each, _lost_cards(reports, each)) for each in items]
-    items = _with_owed_starts(call, items, stored)
+    owed = _owed_starts(call, stored, adoption_items.planned_ids(items))
+    items = adoption_items.with_owed_starts(items, owed)
     if begin:
         call.services.database.write(partial(_begin, items))
     return {
@@ -82,7 +78,7 @@ def _items_of_hosts(
 ) -> Iterator[Item]:
     for host, report in reports.items():
         for item in _items_of_host(call, host, report):
-            if not (item.change is Change.SHELVED and _may_be_elsewhere(item.id, disks, unseen)):
+            if not (item.change is Change.SHELVED and adoption_items.may_be_elsewhere(item.id, disks, unseen)):
                 yield item
 
 
@@ -99,19 +95,8 @@ def _begin(items: list[Item], conn: Connection) -> None:
         notices.add(conn, for_owner(server, Kind.DEVICE_LOST, Sentence(lost_cards.NOT_ADOPTED), now, now.date()))
 
 
-def _with_owed_starts(call: Call, items: list[Item], stored: Mapping[str, StoredGoal]) -> list[Item]:
-    """Start the servers that an earlier adoption has stopped."""
-    planned = {item.id for item in items if item.goal or item.disk}
-    owed = _owed_starts(call, stored, planned)
-    # To its host, a guest that the adoption has stopped looks like one that was released after the backup.
-    items = [
-        replace(each, goal=owed[each.id].goal) if _is_release(each) and each.id in owed else each for each in items
-    ]
-    return items + [start for uuid, start in owed.items() if uuid not in planned]
-
-
 def _owed_starts(call: Call, stored: Mapping[str, StoredGoal], planned: set[str]) -> dict[str, Item]:
-    """Return them by server, and forget the goals that no longer matter."""
+    """Return the starts that an earlier adoption owes, by server. Forget the goals that no longer matter."""
     with call.services.database.read() as conn:
         found = servers.get_many(conn, stored)
         starts = actions.latest(conn, list(found), causes.STARTS)
@@ -126,14 +111,11 @@ def _owed_starts(call: Call, stored: Mapping[str, StoredGoal], planned: set[str]
     return owed
 
 
-def _is_release(item: Item) -> bool:
-    return item.disk is None and item.goal is Goal.RELEASED
-
-
 def _is_start_owed(server: Server, stored: StoredGoal, last_start: Action | None) -> bool:
-    is_off = server.vm_state is VmState.STOPPED and server.task_state is None
-    has_run = last_start is not None and last_start.start_time >= stored.created_at and not last_start.failure
-    return stored.goal.runs and is_off and not has_run and utcnow() - stored.created_at < START_OWED_FOR
+    started_at = last_start.start_time if last_start and not last_start.failure else None
+    return adoption_items.is_start_owed(
+        server, stored.goal, since=stored.created_at, started_at=started_at, now=utcnow()
+    )
 
 
 def _view(item: Item) -> AdoptionChange:
@@ -186,15 +168,10 @@ def adopt_shelve(call: ComputeCall, server_id: str) -> Response:
     server = find_server(call.services, call.context, server_id)
     uuid, (reports, unseen) = server.uuid, _ask_hosts(call)
     is_gone = server.host in reports and reports[server.host]["goals"].get(uuid) == Goal.SHELVED
-    if not is_gone or _may_be_elsewhere(uuid, unused_disks.listing(call.services, call.context), unseen):
+    if not is_gone or adoption_items.may_be_elsewhere(uuid, unused_disks.listing(call.services, call.context), unseen):
         raise Conflict(f"Server {uuid} may still have a guest on a host. See `jetbridge adopt --dry-run`.")
     call.services.database.write(lambda conn: restore_holds.end(conn, uuid))
     return server_workflows.start(call, server, "shelve", step="offload")
-
-
-def _may_be_elsewhere(uuid: str, disks: list[UnusedDisk], unseen: dict[str, str]) -> bool:
-    """An unshelve would then start a second guest on the server's volumes."""
-    return bool(unseen) or any(disk.server == uuid and disk.kind is DiskKind.LOST for disk in disks)
 
 
 def _ask_host(call: Call, host: str) -> Payload:
@@ -227,7 +204,7 @@ def _items_of_disk(call: Call, disk: UnusedDisk, stored: Mapping[str, StoredGoal
         has_drive = server is not None and mobility.has_drive(conn, server)
     spec = request_specs.from_json(disk.note.spec) if disk.note else spec
     is_released = spec is not None and (
-        disk_recovery.was_released(disk, spec) or (spec.omitted is not None and not disk.has_devices)
+        after_recovery.was_released(disk, spec) or (spec.omitted is not None and not disk.has_devices)
     )
     item = adoption.of_disk(
         disk,
@@ -257,13 +234,4 @@ def _earlier_goal(disk: UnusedDisk, stored: Mapping[str, StoredGoal]) -> Goal | 
 def _items_of_host(call: Call, host: str, report: Payload) -> Iterator[Item]:
     with call.services.database.read() as conn:
         found = servers.get_many(conn, [*report["goals"], *report["grown"], *report["detached"].values()])
-    for volume_id, uuid in report["detached"].items():
-        if uuid in found:
-            yield Item("server", uuid, found[uuid].display_name, Change.DETACHED, host, volume=volume_id)
-    for uuid in (each for each in report["grown"] if each in found):
-        yield Item("server", uuid, found[uuid].display_name, Change.GROWN, host, size_gb=report["grown"][uuid])
-    for uuid in (each for each in report["goals"] if each in found):
-        goal, flavor = Goal(report["goals"][uuid]), report["flavors"].get(uuid, {}).get("name")
-        change = Change.NEW_FLAVOR if flavor else _CHANGES.get(goal, Change.STARTED)
-        item = Item("server", uuid, found[uuid].display_name, change, host, flavor=flavor, goal=goal, may_release=True)
-        yield replace(item, restarts=goal.runs)
+    return adoption_items.of_report(host, report, found)
