@@ -199,31 +199,53 @@ class DataRestore:
     def _check(self, plan: Plan) -> None:
         """Name what still lacks its data, whatever the plan said, and the restored servers that cannot start."""
         inventory, outcome = self._inventory(), self.outcome
-        # An upload stores its volumes first, so they may have their data although their server has failed.
-        intact = {each.id for each in inventory.records if each.state is DataState.INTACT}
-        for item in (each for each in plan.items if each.kind is Kind.VOLUME and each.id in intact):
-            if any(each["id"] == item.id for each in outcome.failed):
-                outcome.failed = [each for each in outcome.failed if each["id"] != item.id]
-                outcome.restored.append(_view(item))
-                note(f"restored {label(_view(item))} after all, but not its server")
-        failed = {each["id"] for each in outcome.failed}
-        superseded = {each.shelved_image for each in inventory.records if each.id in failed}
-        named = failed | superseded | {each.id for each in plan.remarks}
-        for each in inventory.missing:
-            if each["id"] not in named:
-                outcome.restored = [other for other in outcome.restored if other["id"] != each["id"]]
-                identity = {"id": each["id"], "kind": each["kind"], "name": each["name"]}
-                outcome.fail(identity, "it has no data. Repeat this command")
-        for remark in plan.remarks:
-            view = {key: value for key, value in asdict(remark).items() if key != "is_left_behind"}
-            (outcome.left_behind if remark.is_left_behind else outcome.warnings).append(view)
-        recorded = {each.id for each in inventory.records}
-        mentioned: list[Item | Remark] = [*plan.items, *plan.remarks]
-        outcome.newer = sorted({each.id for each in mentioned} - recorded)
+        self._count_volumes_of_failed_servers(plan, inventory)
+        self._fail_what_still_lacks_data(plan, inventory)
+        self._report_remarks(plan)
+
+        outcome.newer = _without_record(plan, inventory)
         outcome.unknown_hosts = inventory.unknown_hosts
         if not outcome.newer:  # the next plan would take those for ones that the database has forgotten
             self._report_night(inventory)
 
+        self._name_servers_that_cannot_start()
+
+    def _count_volumes_of_failed_servers(self, plan: Plan, inventory: Inventory) -> None:
+        """An upload stores its volumes first, so they may have their data although their server has failed."""
+        outcome = self.outcome
+        intact = {each.id for each in inventory.records if each.state is DataState.INTACT}
+        for item in plan.items:
+            counts_as_failed = any(each["id"] == item.id for each in outcome.failed)
+            if item.kind is Kind.VOLUME and item.id in intact and counts_as_failed:
+                outcome.failed = [each for each in outcome.failed if each["id"] != item.id]
+                outcome.restored.append(_view(item))
+                note(f"restored {label(_view(item))} after all, but not its server")
+
+    def _fail_what_still_lacks_data(self, plan: Plan, inventory: Inventory) -> None:
+        """Count it as failed, even if its restore seemed to succeed. What has been explained is not named twice."""
+        outcome = self.outcome
+        failed = {each["id"] for each in outcome.failed}
+        # A shelved server's image is its disk, so the server's failure already explains why that is missing.
+        images_of_failed = {each.shelved_image for each in inventory.records if each.id in failed}
+        explained = failed | images_of_failed | {each.id for each in plan.remarks}
+        for each in inventory.missing:
+            if each["id"] in explained:
+                continue
+            outcome.restored = [other for other in outcome.restored if other["id"] != each["id"]]
+            identity = {"id": each["id"], "kind": each["kind"], "name": each["name"]}
+            outcome.fail(identity, "it has no data. Repeat this command")
+
+    def _report_remarks(self, plan: Plan) -> None:
+        """Add them to the outcome. They were printed with the plan."""
+        for remark in plan.remarks:
+            view = asdict(remark)
+            if view.pop("is_left_behind"):
+                self.outcome.left_behind.append(view)
+            else:
+                self.outcome.warnings.append(view)
+
+    def _name_servers_that_cannot_start(self) -> None:
+        outcome = self.outcome
         for server in (each for each in outcome.restored if each["kind"] == Kind.SERVER):
             if refusal := self.client.restores.start_refusal(server["id"]):
                 warn(f"{label(server)} has its data, but cannot start now: {cell(refusal)}")
@@ -246,6 +268,13 @@ class DataRestore:
                     if project is not None and project != subject["project_id"]:
                         command = f"jetbridge user add NAME --project {shlex.quote(project)} --invite"
                         self._warn(_subject(item), f"is in a project that has no user. Add its owner again: {command}")
+
+
+def _without_record(plan: Plan, inventory: Inventory) -> list[str]:
+    """Return the IDs of the saved servers and volumes that the database still lacks."""
+    mentioned: list[Item | Remark] = [*plan.items, *plan.remarks]
+    recorded = {each.id for each in inventory.records}
+    return sorted({each.id for each in mentioned} - recorded)
 
 
 def _subject(each: Item | Record) -> Subject:
