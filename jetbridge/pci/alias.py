@@ -15,6 +15,7 @@ EXAMPLE = '{"name": "GPU", "vendor_id": "10de", "product_id": "1eb8", "device_ty
 DEVICE_TYPES = ("type-PCI", "type-PF", "type-VF")
 SUFFIXES: Mapping[str, str] = dict(zip(DEVICE_TYPES, ("", "-pf", "-vf"), strict=True))
 """How a proposed or built-in alias's name ends for each device type."""
+BUILT_IN_NAME = re.compile("([0-9a-f]{4})-([0-9a-f]{4})(-pf|-vf)?")
 
 
 def parse_aliases(values: Sequence[str], *, pci_in_placement: bool = False) -> AliasTable:
@@ -36,7 +37,7 @@ def parse_aliases(values: Sequence[str], *, pci_in_placement: bool = False) -> A
 
 def find_alias(name: str, aliases: AliasTable) -> Alias | None:
     """Return the configured alias of this name, or else the built-in one: VENDOR-PRODUCT, with -pf or -vf for SR-IOV."""
-    if name in aliases or not (ids := re.fullmatch("([0-9a-f]{4})-([0-9a-f]{4})(-pf|-vf)?", name)):
+    if name in aliases or not (ids := BUILT_IN_NAME.fullmatch(name)):
         return aliases.get(name)
     device_type = next(each for each, suffix in SUFFIXES.items() if suffix == (ids[3] or ""))
     return built_in_alias(ids[1], ids[2], device_type)
