@@ -89,8 +89,10 @@ def _query_names(declared: Iterable[Any]) -> Iterator[str]:
 def python_names(project: Path) -> Iterator[str]:
     """List each public name. A function or class is followed by its parameters, with ``*`` before keyword-only ones."""
     if (project / "jetbridge/core").is_dir():
-        for name in import_module("jetbridge.core").__all__:
-            yield from _documented("core", name, with_members=True)
+        core = import_module("jetbridge.core")
+        for name in core.__all__:
+            is_own = getattr(core, name).__module__.startswith("jetbridge.core.")
+            yield from _documented("core", name, with_members=is_own)
     else:
         yield from _names_of_whole_packages()
     for page in filter(Path.exists, (project / each for each in PAGES)):

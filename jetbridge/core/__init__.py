@@ -1,7 +1,7 @@
 """Jetbridge as a library: read a host, fit a flavor, claim its devices, and get their ``<hostdev>`` elements.
 
-It is a front on the functions that the service runs, and decides nothing itself. The names in ``__all__`` are public,
-with their attributes and methods. The modules of this package are not. See docs/how-to/core-library.md.
+It is a front on the functions that the service runs, and stands in only for its database and Placement. The names in
+``__all__`` are public, with their attributes and methods. The modules are not. See docs/how-to/core-library.md.
 """
 
 from jetbridge.core.host import Host

@@ -9,9 +9,12 @@ from collections.abc import Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from jetbridge.config.fleet import FleetHost, load_fleet, parse_fleet
+from jetbridge.config.fleet import Options as Config
 from jetbridge.config.loader import load_settings
+from jetbridge.config.named_sections import section_name
 from jetbridge.config.overrides import apply_overrides
 from jetbridge.config.settings import Settings
 from jetbridge.core.inventory import Inventory
@@ -39,12 +42,28 @@ class Options:
         """Return the settings, with those of a recorded ``host``, and the warnings about the files."""
         if isinstance(self.files, str) or not isinstance(self.files, Sequence):
             raise Invalid(f"Invalid config_files={self.files!r}: pass a list of paths.")
+        loaded = load_settings([_path("config_files", each) for each in self.files])
+        settings = loaded.settings
+        if host is not None:
+            settings = apply_overrides(settings, _not_in(settings, host.config), origin)
+        settings = apply_overrides(settings, self._overrides(), "jetbridge.core")
+        return settings, [str(finding) for finding in loaded.findings if finding.severity is not INFO]
+
+    def _overrides(self) -> Config:
         if not isinstance(self.config, Mapping | None):
             raise Invalid(f'Invalid config={self.config!r}: pass options by section, such as {{"pci": {{...}}}}.')
-        loaded = load_settings([_path("config_files", each) for each in self.files])
-        settings = apply_overrides(loaded.settings, host.config, origin) if host else loaded.settings
-        settings = apply_overrides(settings, self.config or {}, "the arguments")
-        return settings, [str(finding) for finding in loaded.findings if finding.severity is not INFO]
+        config = {str(group): _as_in_a_file(values, group) for group, values in (self.config or {}).items()}
+        if misplaced := next((name for name in ("device_spec", "alias") if name in config), None):
+            raise Invalid(f'Invalid config: {misplaced} needs its section: write {{"pci": {{"{misplaced}": [...]}}}}.')
+        return config
+
+
+def _not_in(settings: Settings, recorded: Config) -> Config:
+    """Return the recorded options that the files do not set. A caller who names a file wants to see its effect."""
+    return {
+        group: {name: value for name, value in values.items() if (section_name(group), name) not in settings.origins}
+        for group, values in recorded.items()
+    }
 
 
 def of_this_machine(options: Options) -> Inventory:
@@ -54,7 +73,10 @@ def of_this_machine(options: Options) -> Inventory:
         try:
             connection = LibvirtConnection(settings.connection_uri or Settings.connection_uri, name, Path(unused_state))
         except HypervisorUnavailable as error:
-            warnings.append(f"Without libvirt, NUMA nodes, guests and existing vGPUs are unknown: {error.message}")
+            if ("libvirt", "connection_uri") in settings.origins:
+                raise
+            cause = error.facts["reason"].partition(". ")[0]  # its advice is for the commands
+            warnings.append(f"Without libvirt, NUMA nodes, guests and existing vGPUs are unknown: {cause}")
             memory_mb = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") >> 20
             resources = HostResources(os.cpu_count() or 1, memory_mb, topology=None)
             return inventory_of(Reading(name, host_documents(files), files, resources), settings, warnings)
@@ -69,7 +91,7 @@ def of_record(path: object, name: str | None, options: Options) -> Inventory:
     hosts = {host.name: host for host in load_fleet(file).hosts}
     if name is None and len(hosts) > 1:
         raise Invalid(f"{file} has several hosts. Pass a name: {some(hosts)}.")
-    if name is not None and name not in hosts:
+    if name is not None and name not in list(hosts):
         raise NotFound(f"{file} has no host with name={name!r}. It has {some(hosts)}.")
     host = hosts[name or next(iter(hosts))]
     return _simulated(host, *options.settings(host, f"{file}, host {host.name}"))
@@ -77,7 +99,7 @@ def of_record(path: object, name: str | None, options: Options) -> Inventory:
 
 def of_description(keys: Mapping[str, object], options: Options) -> Inventory:
     try:
-        hosts = parse_fleet({"hosts": [_as_in_a_file({"name": "described", **keys}, "")]}, Path("description")).hosts
+        hosts = parse_fleet({"hosts": [_as_in_a_file({"name": "unnamed", **keys}, "")]}, Path("description")).hosts
         if len(hosts) > 1:
             raise Invalid(f"Invalid name={keys['name']!r}: it names {len(hosts)} hosts. Leave out the range.")
         return _simulated(hosts[0], *options.settings(hosts[0], "the description"))
@@ -97,8 +119,8 @@ def _path(argument: str, value: object) -> Path:
     return Path(value)
 
 
-def _as_in_a_file(value: object, key: str, depth: int = 0) -> object:
-    """Turn the scalars into text, which the fleet file's parser expects."""
+def _as_in_a_file(value: object, key: str, depth: int = 0) -> Any:
+    """Turn the scalars into text, as the fleet file's reader does."""
     if depth > _MAX_DEPTH:
         raise Invalid(f"Invalid {key}: it is nested more than {_MAX_DEPTH} levels deep.")
     if isinstance(value, Mapping):
@@ -107,4 +129,6 @@ def _as_in_a_file(value: object, key: str, depth: int = 0) -> object:
         return [_as_in_a_file(each, key, depth + 1) for each in value]
     if key in _HEXADECIMAL_KEYS and isinstance(value, int):  # 0x10de would become the ID 4318
         raise Invalid(f'Invalid {key}={value}: write its hexadecimal digits as text, such as "10de".')
+    if isinstance(value, bool):
+        return str(value).lower()
     return None if value is None else str(value)

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from uuid import uuid4
 
 from jetbridge.core.inventory import Inventory
+from jetbridge.core.refusals import pci_refusal, why_withheld
 from jetbridge.core.request import request_of
 from jetbridge.core.results import fit_of, pools_to_show
 from jetbridge.core.values import Fit, Flavor, Pool, Refusal
@@ -19,11 +21,10 @@ from jetbridge.numa.fit import ServerFit
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.numa.usage import with_usage
 from jetbridge.pci import device as device_states
-from jetbridge.pci.device import Condition, Devices, PciDevice, Status
-from jetbridge.pci.eligible import could_serve
+from jetbridge.pci.device import Condition, Devices
 from jetbridge.pci.fit import pick_devices
 from jetbridge.pci.pool import pools_of
-from jetbridge.reasons import Reason, some
+from jetbridge.reasons import some
 
 
 @dataclass(frozen=True)
@@ -40,9 +41,13 @@ class Host:
     """A host, as ``read_host``, ``load_host`` or ``describe_host`` returns it. It never changes the machine."""
 
     def __init__(self, _inventory: Inventory) -> None:
+        if not isinstance(_inventory, Inventory):
+            raise Invalid("A Host cannot be constructed: call read_host, load_host or describe_host.")
         self._inventory = _inventory
-        self._devices = dict(_inventory.devices)
-        self._claims: dict[str, _Claim] = {}
+        # These are replaced and never edited, so that a copy of the host has claims of its own.
+        self._devices: Devices = _inventory.devices
+        self._claims: Mapping[str, _Claim] = {}
+        self._next_claim = uuid4()
 
     def __repr__(self) -> str:
         return f"<Host {self.name}>"
@@ -65,7 +70,7 @@ class Host:
     @property
     def withheld(self) -> Mapping[str, str]:
         """The reason for each configured function that is neither claimed nor free, by its address."""
-        reasons = {address: _why_withheld(self._devices, device) for address, device in self._devices.items()}
+        reasons = {address: why_withheld(self._devices, device) for address, device in self._devices.items()}
         return {address: text for address, text in reasons.items() if text} | dict(self._inventory.problems)
 
     @property
@@ -80,35 +85,38 @@ class Host:
 
     def claim(self, server: str, flavor: Flavor) -> Fit:
         """Take the flavor's CPUs, memory and devices for a server. Raises ``ComputeResourcesUnavailable`` if it cannot."""
-        if not isinstance(server, str) or not server:
-            raise Invalid(f"Invalid server={server!r}: pass a name for the claim, such as 'train'.")
+        _check_name(server)
         if server in self._claims:
             raise Conflict(f"Server {server} already has a claim on host {self.name}. Free it, or use another name.")
         planned = self._plan(flavor)
         if isinstance(planned, Refusal):
             raise ComputeResourcesUnavailable(reason=f"on host {self.name}: {planned}".rstrip("."))
+        devices = dict(self._devices)
         for address, request_id in planned.addresses.items():
-            self._devices.update(device_states.claim(self._devices, address, server, request_id))
-        self._claims[server] = planned
+            devices.update(device_states.claim(devices, address, server, request_id))
+        self._devices, self._claims, self._next_claim = devices, {**self._claims, server: planned}, uuid4()
         return planned.fit
 
     def free(self, server: str) -> None:
         """Give back all that the server has claimed. Raises ``NotFound`` if it has no claim."""
+        _check_name(server)
         if server not in self._claims:
             known = f"Its claims are {some(self._claims)}" if self._claims else "It has no claims"
             raise NotFound(f"Host {self.name} has no claim of server {server!r}. {known}.")
-        for address in self._claims.pop(server).addresses:
-            self._devices.update(device_states.free(self._devices, address, server))
-            if self._devices[address].one_time_use:
-                self._devices[address] = replace(self._devices[address], condition=Condition.CLEANING)
+        devices, claims = dict(self._devices), dict(self._claims)
+        for address in claims.pop(server).addresses:
+            devices.update(device_states.free(devices, address, server))
+            if devices[address].one_time_use:
+                devices[address] = replace(devices[address], condition=Condition.CLEANING)
+        self._devices, self._claims = devices, claims
 
     def _plan(self, flavor: Flavor) -> _Claim | Refusal:
         inventory = self._inventory
         spec = request_of(flavor, inventory.aliases)
         fitted = fit_on_host(self._state(), spec, packing=inventory.packing, providers=None, owned={})
         if not isinstance(fitted, ServerFit):
-            return Refusal((*fitted.reasons, *self._withheld_from(spec)))
-        vgpus = choose_vgpus(inventory, self._vgpus(), spec)
+            return pci_refusal(fitted.reasons, spec, self._devices, self.withheld)
+        vgpus = choose_vgpus(inventory, self._vgpus(), spec, self._next_claim)
         if isinstance(vgpus, Refusal):
             return vgpus
         picked = [
@@ -134,25 +142,7 @@ class Host:
     def _vgpus(self) -> Sequence[Vgpu]:
         return [vgpu for claim in self._claims.values() for vgpu in claim.vgpus]
 
-    def _withheld_from(self, spec: RequestSpec) -> Iterator[Reason]:
-        """Name the withheld devices that the flavor could use. The fit sees only pools, so its reasons lack them."""
-        for address, text in self.withheld.items():
-            if device := self._devices.get(address):
-                (pool,) = pools_of([replace(device, status=Status.AVAILABLE, condition=Condition.OK, problem=None)])
-                if any(could_serve(pool, request) for request in spec.pci_requests):
-                    yield Reason("device.withheld", text)
 
-
-def _why_withheld(devices: Devices, device: PciDevice) -> str | None:
-    """Return the reason if a claim, past or present, keeps this unclaimed device from other servers."""
-    if device.condition is Condition.CLEANING:
-        return f"{device.address} has one_time_use, and was used"
-    if not device.blocked:
-        return None
-    for other in device_states.inseparable_devices(devices, device):
-        if other.owned:
-            return (
-                f"{device.address} shares its IOMMU group or card with {other.address}, which {other.instance_uuid} has"
-            )
-    relative = "its PF" if device.parent_addr else "one of its VFs"
-    return f"{device.address} is blocked, because {relative} is claimed"
+def _check_name(server: object) -> None:
+    if not isinstance(server, str) or not server:
+        raise Invalid(f"Invalid server={server!r}: pass the name of the claim, such as 'train'.")

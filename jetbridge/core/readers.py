@@ -31,7 +31,7 @@ def load_host(
 ) -> Host:
     """Read a folder that ``jetbridge scan --record`` wrote, or the host ``name`` of a fleet file.
 
-    ``config`` overrides the record's options, which override the ``config_files``.
+    ``config`` overrides the ``config_files``, which override the record's options.
     """
     from jetbridge.core import discovery
 

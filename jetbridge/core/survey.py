@@ -4,24 +4,28 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from jetbridge.accelerator.ownership import check_one_owner, pci_claims
 from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.config.settings import Settings
 from jetbridge.core.inventory import Inventory
 from jetbridge.core.request import new_id
+from jetbridge.core.vgpus import vgpu_capacities
 from jetbridge.errors import DomainNotFound, NotSupported
 from jetbridge.mdev.config import read_config
 from jetbridge.model.host_state import HostState
 from jetbridge.numa.pages import ForeignMemory, with_reserved_pages
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.device import PciDevice
-from jetbridge.pci.device_spec import parse_device_specs
+from jetbridge.pci.device_spec import DeviceSpec, parse_device_specs
+from jetbridge.pci.iommu import Report
 from jetbridge.pci.lint import shadowed_specs, suspicious_keys
 from jetbridge.pci.nvlink import configured_fabric
 from jetbridge.pci.survey import apply_survey
 from jetbridge.pci.sync import synchronise
+from jetbridge.pci.wiring import Partition
+from jetbridge.reasons import some
 from jetbridge.virt.capabilities import HostResources, host_resources, nearest_cpu_nodes
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.guest.definition import memory_of
@@ -88,8 +92,7 @@ def inventory_of(host: Reading, settings: Settings, warnings: Sequence[str]) -> 
     devices = {device.address: device for device in (*found.created, *held)}
     problems = {address: record.problem.text for address, record in health.items() if record.problem}
 
-    lint = [each.text for each in shadowed_specs(specs, reports)] + [each.text for each in suspicious_keys(specs)]
-    return Inventory(
+    inventory = Inventory(
         state=_empty_state(host, settings),
         devices=devices,
         aliases=parse_aliases(settings.pci_alias, pci_in_placement=settings.pci_in_placement),
@@ -100,8 +103,34 @@ def inventory_of(host: Reading, settings: Settings, warnings: Sequence[str]) -> 
         vgpu_options=settings.mdev_types,
         vgpus=vgpus,
         without_vgpus={*devices, *problems},
-        warnings=(*warnings, *lint, *vgpu_config.warnings),
+        warnings=(),
     )
+    unused = (*_unused_pci_options(specs, nvlink_groups, reports), *_unused_vgpu_options(inventory))
+    return replace(inventory, warnings=(*warnings, *unused))
+
+
+def _unused_pci_options(
+    specs: Sequence[DeviceSpec], groups: Sequence[Partition], reports: Sequence[Report]
+) -> Iterator[str]:
+    yield from (each.text for each in suspicious_keys(specs))
+    yield from (each.text for each in shadowed_specs(specs, reports))
+    for spec in specs:
+        if not any(map(spec.gives, reports)):
+            yield f"[pci]device_spec line {spec.position} {spec.text} matches no device"
+    linked = {address for group in groups for address in (*group.gpus, *group.switches)}
+    if absent := linked - {report["address"] for report in reports}:
+        yield f"[pci]nvlink_group lists {some(absent)}, where the host has no device"
+
+
+def _unused_vgpu_options(inventory: Inventory) -> Iterator[str]:
+    yield from inventory.vgpu_config.warnings
+    offered = {card.type.id for card in vgpu_capacities(inventory, ())}
+    supported = {offer.type for parent in inventory.vgpus.parents for offer in parent.offers}
+    for name in sorted(inventory.vgpu_config.types.keys() - offered):
+        cause = "no card has it"
+        if name in supported:
+            cause = f"its cards are withheld, selected by [pci]device_spec, or not in [mdev_{name}]device_addresses"
+        yield f"type {name} of [devices]enabled_mdev_types is not offered: {cause}"
 
 
 def _refuse_options_of_services(settings: Settings) -> None:
@@ -114,7 +143,7 @@ def _refuse_options_of_services(settings: Settings) -> None:
     if settings.pci_fabric_manager_command:
         raise NotSupported(
             reason=f"[pci]fabric_manager_command={settings.pci_fabric_manager_command} needs the service, which"
-            " activates the partitions. Read a configuration without it"
+            ' activates the partitions. Leave it out with config={"pci": {"fabric_manager_command": None, "nvlink_module_ids": []}}'
         )
 
 

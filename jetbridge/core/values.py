@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import Literal
 
 from jetbridge.errors import Invalid
 from jetbridge.reasons import Reason
@@ -18,7 +19,7 @@ class Flavor:
 
     vcpus: int
     memory_mb: int
-    extra_specs: Mapping[str, str] = field(default_factory=dict)
+    extra_specs: Mapping[str, str] = field(default_factory=dict, hash=False)
 
     def __post_init__(self) -> None:
         for name in ("vcpus", "memory_mb"):
@@ -31,6 +32,7 @@ class Flavor:
         for key, value in self.extra_specs.items():
             if not (isinstance(key, str) and isinstance(value, str)):
                 raise Invalid(f"Invalid extra spec {key!r}: {value!r}: write the key and its value as text.")
+        object.__setattr__(self, "extra_specs", dict(self.extra_specs))  # the caller may go on editing theirs
 
 
 @dataclass(frozen=True)
@@ -65,9 +67,10 @@ class Fit:
     """What a server gets on a host."""
 
     devices: tuple[Device, ...]
+    """Those that the flavor asks for, and those that come with them, such as a card's audio function."""
     numa_nodes: tuple[int, ...]
     """The host's node for each of the guest's. Empty if the flavor asks for no guest topology."""
-    pinned_cpus: Mapping[int, int]
+    pinned_cpus: Mapping[int, int] = field(hash=False)
     """The host's CPU for each dedicated vCPU."""
     emulator_cpus: tuple[int, ...]
     """The host's CPUs for QEMU's own threads, if the flavor isolates them."""
@@ -77,9 +80,12 @@ class Fit:
 
 @dataclass(frozen=True)
 class Refusal:
-    """Why a flavor does not fit a host now."""
+    """Why a flavor does not fit a host now. It is false, so that ``if host.fit(flavor)`` means what it says."""
 
     reasons: tuple[Reason, ...]
+
+    def __bool__(self) -> Literal[False]:
+        return False
 
     def __str__(self) -> str:
         return "; ".join(reason.text for reason in self.reasons)

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+import itertools
 from collections.abc import Mapping, Sequence
+from uuid import UUID, uuid5
 
 from jetbridge.core.inventory import Inventory
-from jetbridge.core.request import new_id
 from jetbridge.core.values import Refusal
 from jetbridge.mdev.capacity import CardCapacity, capacities
 from jetbridge.mdev.choice import VgpuRequest, choose
 from jetbridge.mdev.values import Vgpu
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.reasons import OTHER_DEVICES, Reason
+from jetbridge.reasons import OTHER_DEVICES, Reason, some
 from jetbridge.scheduler.assign import split_amount
 
 
@@ -19,18 +20,24 @@ def vgpu_capacities(inventory: Inventory, claimed: Sequence[Vgpu]) -> tuple[Card
     return capacities(inventory.vgpu_config, inventory.vgpus, claimed, inventory.without_vgpus)
 
 
-def choose_vgpus(inventory: Inventory, claimed: Sequence[Vgpu], spec: RequestSpec) -> tuple[Vgpu, ...] | Refusal:
-    """Return the vGPUs for the request's ``resources:`` keys, beside those that are ``claimed``."""
+def choose_vgpus(
+    inventory: Inventory, claimed: Sequence[Vgpu], spec: RequestSpec, claim_id: UUID
+) -> tuple[Vgpu, ...] | Refusal:
+    """Return the vGPUs for the request's ``resources:`` keys, beside those that are ``claimed``.
+
+    Their UUIDs follow from ``claim_id``, so that a fit shows those which the claim then gets.
+    """
     chosen: list[Vgpu] = []
+    uuids = (str(uuid5(claim_id, str(number))) for number in itertools.count())
     for resource_class, amount in sorted(pair for group in spec.groups for pair in group.resources.items()):
         found = vgpu_capacities(inventory, [*claimed, *chosen])
         free = {each.card: each.free for each in found if each.type.resource_class == resource_class}
         amounts = _amounts_by_card(amount, free)
         if amounts is None:
-            return Refusal((_shortage(resource_class, amount, free),))
+            return Refusal((_shortage(resource_class, amount, found),))
         for card, count in amounts.items():
             wanted = VgpuRequest(card, resource_class, count)
-            chosen += choose(wanted, found, [*claimed, *chosen], spec.instance_uuid, new_id)
+            chosen += choose(wanted, found, [*claimed, *chosen], spec.instance_uuid, uuids.__next__)
     return tuple(chosen)
 
 
@@ -43,10 +50,13 @@ def _amounts_by_card(amount: int, free: Mapping[str, int]) -> Mapping[str, int] 
     return split_amount(amount, fullest_first)
 
 
-def _shortage(resource_class: str, amount: int, free: Mapping[str, int]) -> Reason:
-    if not free:
-        hint = "resources: keys ask for vGPUs, whose types [devices]enabled_mdev_types enables"
-        return Reason(OTHER_DEVICES, f"the host offers no {resource_class}", request=resource_class, hint=hint)
-    return Reason(
-        "device.count", f"{amount} {resource_class} wanted, {sum(free.values())} free", request=resource_class
+def _shortage(resource_class: str, amount: int, found: Sequence[CardCapacity]) -> Reason:
+    classes = {each.type.resource_class for each in found}
+    if resource_class in classes:
+        free = sum(each.free for each in found if each.type.resource_class == resource_class)
+        return Reason("device.count", f"{amount} {resource_class} wanted, {free} free", request=resource_class)
+    text = f"the host offers no {resource_class}" + (f", only {some(classes)}" if classes else "")
+    hint = (
+        None if classes else "resources: keys ask for vGPUs. See [devices]enabled_mdev_types, and the host's warnings"
     )
+    return Reason(OTHER_DEVICES, text, request=resource_class, hint=hint)

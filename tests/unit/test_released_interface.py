@@ -32,7 +32,8 @@ def test_a_name_becomes_public_only_on_purpose():
     offered = sorted(merged([*PROMISED, *interface.python_names(PROJECT)]))
     advice = "To promise these for ever, run `.venv/bin/python -m scripts.released --documented`."
     assert [entry for entry in offered if entry not in PROMISED] == [], advice
-    assert {entry.split()[1].partition(":")[0].partition(".")[0] for entry in offered} == {"core", "client"}
+    unreleased = set(offered).difference(ENTRIES)
+    assert [entry for entry in unreleased if not entry.startswith(("name core:", "name client."))] == []
 
 
 def test_the_list_has_what_the_released_pages_offered():

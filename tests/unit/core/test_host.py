@@ -1,5 +1,7 @@
 """``jetbridge.core``, as a program uses it. tests/system/test_core_agrees.py compares its choices with the service's."""
 
+import copy
+import sys
 from pathlib import Path
 
 import pytest
@@ -11,7 +13,7 @@ from jetbridge.core import Fit, Flavor, Host, JetbridgeError, Pool, Refusal, des
 from jetbridge.core.survey import inventory_of, read_through
 from jetbridge.diagnose.probe import probe_through
 from jetbridge.diagnose.record import record
-from jetbridge.errors import ComputeResourcesUnavailable
+from jetbridge.errors import ComputeResourcesUnavailable, HypervisorUnavailable
 from jetbridge.virt.guest import hostdev_xml
 from jetbridge.virt.simulated import open_fleet_host
 
@@ -65,6 +67,7 @@ def test_a_vf_blocks_its_pf_until_it_is_free():
     host.claim("small", Flavor(1, 512, {"pci_passthrough:alias": "15b3-101e-vf:1"}))
     assert host.pools == (Pool(A, "15b3:101e", "type-VF", None, 1),)
     assert f"{A} is blocked, because one of its VFs is claimed" in str(host.fit(whole))
+    assert [reason.hint for reason in host.fit(whole).reasons] == [None, None]
     host.free("small")
     assert isinstance(host.fit(whole), Fit)
 
@@ -134,15 +137,69 @@ def test_the_devices_of_an_existing_domain_are_withheld_with_their_group(tmp_pat
     assert f"domain games has {A}" in str(host.fit(gpus(2)))
 
 
-def test_this_machine_is_read_from_sysfs_without_libvirt(tmp_path):
-    file = tmp_path / "jetbridge.conf"
-    file.write_text(f"[libvirt]\nconnection_uri = qemu+unix:///system?socket={tmp_path}/none\n")
-    if not any(Path("/sys/bus/pci/devices").glob("*")):
-        pytest.skip("this machine shows no PCI function")
-    host = read_host(config_files=[file])
+@pytest.mark.skipif(not any(Path("/sys/bus/pci/devices").glob("*")), reason="this machine shows no PCI function")
+def test_this_machine_is_read_from_sysfs_without_libvirt(monkeypatch):
+    monkeypatch.setitem(sys.modules, "libvirt", None)  # as without the extra
+    host = read_host()
     assert host.warnings[0].startswith("Without libvirt")
+    assert "--fleet" not in host.warnings[0]
     assert isinstance(host.fit(Flavor(1, 64)), Fit)
     assert isinstance(host.fit(Flavor(1, 64, {"hw:numa_nodes": "1"})), Refusal)
+
+
+def test_a_named_libvirt_must_respond(tmp_path):
+    with pytest.raises(HypervisorUnavailable):
+        read_host(config={"libvirt": {"connection_uri": f"qemu+unix:///system?socket={tmp_path}/none"}})
+
+
+def test_a_file_overrides_the_options_of_a_record(tmp_path):
+    file = tmp_path / "nova.conf"
+    file.write_text('[pci]\ndevice_spec = {"vendor_id": "10df"}\n')
+    host = load_host(FLEET, "t4-1", config_files=[file])
+    assert host.warnings == ('[pci]device_spec line 1 {"vendor_id": "10df"} matches no device',)
+    assert str(host.fit(gpus(1))).endswith(
+        "[pci]device_spec selects no device of the host"
+    )  # the alias is the record's
+
+
+@pytest.mark.parametrize(
+    ("config", "warning"),
+    [
+        (
+            {"devices": {"enabled_mdev_types": ["nvidia-556"]}},
+            "nvidia-556 of [devices]enabled_mdev_types is not offered",
+        ),
+        ({"pci": {"device_spec": [{"product_id": "2235"}]}}, "its cards are withheld, selected by [pci]device_spec"),
+        ({"pci": {"device_spec": [{"vendor": "10de"}]}}, "vendor_id"),
+        ({"pci": {"nvlink_group": [{"name": "pair", "gpus": [A, B]}]}}, f"lists {A}, {B}, where the host has no"),
+    ],
+)
+def test_options_without_effect_are_warnings(config, warning):
+    assert load_host(FLEET, "a40-1").warnings == ()
+    assert warning in "\n".join(load_host(FLEET, "a40-1", config=config).warnings)
+
+
+def test_a_refusal_is_false_and_names_the_built_in_alias_that_would_fit():
+    host = load_host(FLEET, "h100-1")
+    refusal = host.fit(Flavor(1, 512, {"pci_passthrough:alias": "10de-2330:1"}))
+    assert not refusal
+    assert refusal.reasons[0].hint.endswith("use the alias 10de-2330-pf")
+    assert host.fit(Flavor(1, 512, {"pci_passthrough:alias": "10de-2330-pf:1"}))
+
+
+def test_a_copy_has_claims_of_its_own():
+    host = describe_host(devices=cards(1), config=CONFIG)
+    copy.copy(host).claim("trial", gpus(1))
+    assert (host.claims, len(host.pools)) == ({}, 1)
+
+
+def test_flavors_and_fits_are_values():
+    specs = {"resources:VGPU": "1"}
+    host, flavor = load_host(FLEET, "a40-1"), Flavor(1, 512, specs)
+    specs.clear()
+    fits = {flavor: host.fit(flavor)}
+    assert len({fits[flavor], host.claim("first", flavor)}) == 1
+    assert host.fit(flavor).devices[0].uuid != fits[flavor].devices[0].uuid
 
 
 def test_novas_file_gives_the_options(tmp_path):
@@ -198,6 +255,12 @@ def fitted(key, value):
         (lambda: described(config={"pci": {"alias": [{**T4, "name": "GPU", "traits": "x"}]}}).fit(gpus(1)), "traits=x"),
         (lambda: described().claim("", gpus(1)), "server=''"),
         (lambda: described().free("train"), "'train'"),
+        (lambda: described().free(["train"]), "server=['train']"),
+        (lambda: load_host(FLEET, ["t4-1"]), "name=['t4-1']"),
+        (lambda: described(config={"device_spec": [T4]}), '{"pci": {"device_spec"'),
+        (lambda: described(config={"pci": {"device_spec": [{"vendor_id": {"10de"}}]}}), "vendor_id"),
+        (lambda: described(config={"pci": {1: 2}}), "[pci]1"),
+        (lambda: Host("gpu1"), "read_host"),
     ],
 )
 def test_bad_input_names_its_field(call, named):
