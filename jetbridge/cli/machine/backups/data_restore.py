@@ -25,6 +25,7 @@ from jetbridge.cli.shared.output import cell, note, print_table, warn
 from jetbridge.cli.shared.times import local_time, table_time
 from jetbridge.cli.shared.transfer import with_progress
 from jetbridge.client.api import Client
+from jetbridge.client.errors import ClientError
 from jetbridge.formats import archive
 from jetbridge.model.backup import DataState, Kind
 from jetbridge.views.adoption import ChangeNotKept
@@ -259,15 +260,20 @@ class DataRestore:
             Reports(self.client).result(night.subject, Kind.CONTROL_PLANE, good_at=night.time.isoformat())
 
     def _name_projects_without_users(self, plan: Plan) -> None:
-        """The users are those of the nightly backup. The service knows a project's name only while it has a user."""
+        """The users are those of the nightly backup, so the owner of a newer server or volume may be missing."""
         newer = {each.id: each for each in plan.items if each.is_newer}
-        if newer:
-            for subject in self.client.backups.show()["backups"]:
-                if (item := newer.get(subject["id"])) and subject["project_name"] == subject["project_id"]:
-                    project = item.snapshot.tags.get("project_name")
-                    if project is not None and project != subject["project_id"]:
-                        command = f"jetbridge user add NAME --project {shlex.quote(project)} --invite"
-                        self._warn(_subject(item), f"is in a project that has no user. Add its owner again: {command}")
+        if not newer:
+            return
+        try:
+            with_users = {user["project"] for user in self.client.users.list()}
+        except ClientError:  # without embedded users, the restore has lost none
+            return
+        for subject in self.client.backups.show()["backups"]:
+            if item := newer.get(subject["id"]):
+                project = item.snapshot.tags.get("project_name")
+                if project is not None and project != subject["project_id"] and project not in with_users:
+                    command = f"jetbridge user add NAME --project {shlex.quote(project)} --invite"
+                    self._warn(_subject(item), f"is in a project that has no user. Add its owner again: {command}")
 
 
 def _without_record(plan: Plan, inventory: Inventory) -> list[str]:
