@@ -15,7 +15,7 @@ EXAMPLE = '{"name": "GPU", "vendor_id": "10de", "product_id": "1eb8", "device_ty
 DEVICE_TYPES = ("type-PCI", "type-PF", "type-VF")
 SUFFIXES: Mapping[str, str] = dict(zip(DEVICE_TYPES, ("", "-pf", "-vf"), strict=True))
 """How a proposed or built-in alias's name ends for each device type."""
-BUILT_IN_NAME = re.compile("([0-9a-f]{4})-([0-9a-f]{4})(-pf|-vf)?")
+_BUILT_IN_NAME = re.compile("([0-9a-f]{4})-([0-9a-f]{4})(-pf|-vf)?")
 
 
 def parse_aliases(values: Sequence[str], *, pci_in_placement: bool = False) -> AliasTable:
@@ -37,7 +37,7 @@ def parse_aliases(values: Sequence[str], *, pci_in_placement: bool = False) -> A
 
 def find_alias(name: str, aliases: AliasTable) -> Alias | None:
     """Return the configured alias of this name, or else the built-in one: VENDOR-PRODUCT, with -pf or -vf for SR-IOV."""
-    if name in aliases or not (ids := BUILT_IN_NAME.fullmatch(name)):
+    if name in aliases or not (ids := _BUILT_IN_NAME.fullmatch(name)):
         return aliases.get(name)
     device_type = next(each for each, suffix in SUFFIXES.items() if suffix == (ids[3] or ""))
     return built_in_alias(ids[1], ids[2], device_type)
@@ -48,6 +48,13 @@ def built_in_alias(vendor_id: str, product_id: str, device_type: str) -> Alias:
     properties = {"vendor_id": vendor_id, "product_id": product_id, "dev_type": str(device_type)}
     name = f"{vendor_id}-{product_id}{SUFFIXES[device_type]}"
     return Alias(name=name, numa_policy=NumaPolicy.LEGACY, properties=(properties,))
+
+
+def how_to_ask_for(device_type: str, name: str | None, described_as: str = "the alias") -> str:
+    """Advise how a user of the alias ``name`` gets devices of another type. A built-in alias has no line to edit."""
+    if ids := _BUILT_IN_NAME.fullmatch(name or ""):
+        return f"use the alias {built_in_alias(ids[1], ids[2], device_type).name}"
+    return f"set device_type to {device_type} in {described_as}"
 
 
 def _parse_one(value: str) -> Alias:

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from jetbridge.pci.alias import how_to_ask_for
 from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.eligible import EXPLICIT_TYPES
 from jetbridge.pci.request import PciRequest, Properties
@@ -142,7 +143,7 @@ def _describe_type_mismatch(alias: str, kinds: Sequence[Existing], named: str) -
     instead = f", not {named}" if named else ""
     advice = "only ports of VNIC type vdpa can use them"
     if dev_type is not DeviceType.VDPA:
-        advice = f"set device_type to {dev_type} in the alias"
+        advice = how_to_ask_for(dev_type, alias)
     return f"{counted(number, 'device')} {match} {alias} but {are} {dev_type}{instead}: {advice}"
 
 

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 
-from jetbridge.pci.alias import BUILT_IN_NAME, built_in_alias
+from jetbridge.pci.alias import how_to_ask_for
 from jetbridge.pci.device import DeviceType
 from jetbridge.pci.eligible import (
     NOT_COMPARED,
@@ -81,7 +81,7 @@ def pfs(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     hint = (
         "ask for whole PFs with a port of VNIC type direct-physical"
         if situation.request.from_port
-        else _how_to_ask_for(DeviceType.PF, situation.request)
+        else how_to_ask_for(DeviceType.PF, situation.request.alias_name)
     )
     text = f"{_devices(lost)} {_verb(lost, 'match')} the ids but {_is(lost)} type-PF"
     return _reason("pci.device_type", situation, before, after, text, hint)
@@ -294,14 +294,7 @@ def _difference(name: str, wanted: str | None, have: str | None, request: PciReq
         return f"{difference}; ports of VNIC type {_VNIC_TYPES[DeviceType(have)]} get them" if have else difference
     if have == DeviceType.VDPA:
         return difference
-    return f"{difference}; {_how_to_ask_for(str(have), request)}"
-
-
-def _how_to_ask_for(device_type: str, request: PciRequest) -> str:
-    """Name the built-in alias of that type if the request has a built-in one, which has no line to edit."""
-    if built_in := BUILT_IN_NAME.fullmatch(request.alias_name or ""):
-        return f"use the alias {built_in_alias(built_in[1], built_in[2], device_type).name}"
-    return f"set device_type to {device_type} in the alias"
+    return f"{difference}; {how_to_ask_for(str(have), request.alias_name)}"
 
 
 def _described(alternative: Properties) -> str:

@@ -12,7 +12,7 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.numa.request import guest_topology
-from jetbridge.pci.alias import DEVICE_TYPES
+from jetbridge.pci.alias import DEVICE_TYPES, how_to_ask_for
 from jetbridge.pci.flavor import ALIAS_KEY, IMAGE_POLICY_KEY, POLICY_KEY
 from jetbridge.pci.request import NumaPolicy, PciRequest
 from jetbridge.placement.groups import flavor_groups, groups_of
@@ -59,7 +59,7 @@ def _relaxations(spec: RequestSpec) -> Iterator[tuple[str, RequestSpec | None]]:
             if request.spec[0].get("dev_type") != kind:
                 typed = tuple({**wanted, "dev_type": kind} for wanted in request.spec)
                 yield (
-                    f"set device_type to {kind} in alias {request.alias_name}",
+                    how_to_ask_for(kind, request.alias_name, f"alias {request.alias_name}"),
                     _with_request(spec, request, spec=typed),
                 )
     if spec.availability_zone:

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from jetbridge.errors import PciInvalidAlias
-from jetbridge.pci.alias import find_alias, parse_aliases
+from jetbridge.pci.alias import find_alias, how_to_ask_for, parse_aliases
 from jetbridge.pci.request import Alias, NumaPolicy
 from tests.unit.pci.build import cases
 
@@ -78,3 +78,9 @@ def test_a_built_in_alias_selects_the_ids_and_the_type_in_its_name(suffix, devic
     properties = {"vendor_id": "10de", "product_id": "1eb8", "dev_type": device_type}
     expected = Alias(name=f"10de-1eb8{suffix}", numa_policy=NumaPolicy.LEGACY, properties=(properties,))
     assert find_alias(expected.name, {}) == expected
+
+
+def test_advice_for_a_built_in_alias_names_the_one_of_the_other_type():
+    assert how_to_ask_for("type-PF", "10de-2330") == "use the alias 10de-2330-pf"
+    assert how_to_ask_for("type-PCI", "10de-2684-vf") == "use the alias 10de-2684"
+    assert how_to_ask_for("type-PF", "H100") == "set device_type to type-PF in the alias"
