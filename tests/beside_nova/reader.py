@@ -23,6 +23,14 @@ PAGE = Path(__file__).parents[2] / "docs/how-to/from-nova.md"
 GUIDE = PAGE.with_name("openstack.md")
 
 
+def nova_section(jetbridge):
+    """Return the page's options for the new Neutron and Cinder. ``jetbridge`` is the service's address."""
+    conf = configparser.ConfigParser(interpolation=None)
+    block = re.search(r"```ini\n(\[nova\].*?)```", PAGE.read_text(), re.DOTALL)[1]
+    conf.read_string(block.replace("https://gpu.example.org:8774", jetbridge))
+    return dict(conf["nova"])
+
+
 class Reader:
     def __init__(self, stack, folder, nova, region, cinder):
         self._stack, self._folder, self._nova, self._region = stack, folder, nova, region

@@ -3,6 +3,7 @@
 import json
 from contextlib import ExitStack, contextmanager
 
+from tests.beside_nova.reader import nova_section
 from tests.openstack.cinder import Cinder
 from tests.openstack.services import OpenStack
 from tests.servers.ports import free_port
@@ -17,7 +18,7 @@ def running_region(first, ceph, folder):
     ports = first.ports | {name: free_port() for name in (*OWN, "nova")}
     databases = first.databases | {name: first.databases[name].replace(f"/{name}?", f"/{name}2?") for name in OWN}
     (folder / "layout.json").write_text(json.dumps([ports, databases]))
-    region = OpenStack(folder, "Jetbridge", compute_interface="admin")
+    region = OpenStack(folder, "Jetbridge", nova_section(f"http://127.0.0.1:{ports['nova']}"))
     region.configure()
     with ExitStack() as stack:
         for name in OWN:

@@ -1,7 +1,9 @@
 """The guides for OpenStack's operators, in a cloud that has the released Nova."""
 
+import json
 import os
 import re
+import subprocess
 from contextlib import ExitStack, closing
 
 from keystoneauth1 import adapter
@@ -10,7 +12,7 @@ from tests.beside_nova import cloud
 from tests.beside_nova.reader import GUIDE, Reader
 from tests.beside_nova.second_region import running_region
 from tests.openstack.cinder import running_cinder
-from tests.openstack.services import PASSWORD, wait_for
+from tests.openstack.services import PASSWORD, VENV, wait_for
 from tests.openstack.users import ports_of
 from tests.system.forked_commands import folder_with_commands
 from tests.system.transcript import Shell
@@ -21,10 +23,12 @@ def catalog(openstack):
     return {each["id"]: each for noun in ("services", "endpoints") for each in keystone.get(f"/{noun}").json()[noun]}
 
 
-def found_without_region(entries):
-    """Return all that a client can get by default if it names no region."""
-    usual = (each for each in entries.values() if each.get("interface") != "admin")
-    return {(each.get("service_id", each["id"]), each.get("interface"), each.get("url")) for each in usual}
+def regions_in_horizon(openstack, user):
+    """Log in with the released Horizon's own code. Return the user's default region, and those of the menu."""
+    command = [VENV / "bin/python", "-m", "tests.beside_nova.horizon_login", json.dumps(openstack.credentials(user))]
+    done = subprocess.run(command, env=openstack.variables, cwd=openstack.folder, capture_output=True, text=True)
+    assert done.returncode == 0, done.stderr
+    return json.loads(done.stdout.splitlines()[-1])
 
 
 def definitions(nova):
@@ -62,7 +66,9 @@ def test_the_way_from_nova_and_back(nova, tmp_path):
         entries, defined = catalog(first), definitions(nova)
 
         reader.follow(until="## Import")
-        assert found_without_region(catalog(first)) == found_without_region(entries)
+        assert catalog(first) == entries
+        for user in ("alice", "admin"):
+            assert regions_in_horizon(first, user) == {"default": "RegionOne", "menu": ["RegionOne"]}
         reader.start_jetbridge()
         rows = nova.rows()
         reader.follow(until="## Hand over")
@@ -80,6 +86,20 @@ def test_the_way_from_nova_and_back(nova, tmp_path):
         server = f"/servers/{cloud.boot_on_gpu1(nova, 'bob', 'none')}"
         nova.api("bob").delete(server)
         wait_for(lambda: nova.api("bob").get(server, raise_exc=False).status_code == 404, nova.log)
+
+
+def test_horizon_would_offer_a_region_with_only_an_admin_endpoint(nova):
+    """This is why the guide adds no endpoint."""
+    openstack, keystone = nova.openstack, nova.openstack.api("admin", "keystone")
+    (compute,) = keystone.get("/services?type=compute").json()["services"]
+    endpoint = {"service_id": compute["id"], "interface": "admin", "region_id": "Trial", "url": openstack.url("nova")}
+    with ExitStack() as undo:
+        openstack.create("admin", "keystone", "region", id="Trial")
+        undo.callback(keystone.delete, "/regions/Trial")
+        undo.callback(
+            keystone.delete, f"/endpoints/{openstack.create('admin', 'keystone', 'endpoint', **endpoint)['id']}"
+        )
+        assert sorted(regions_in_horizon(openstack, "alice")["menu"]) == ["RegionOne", "Trial"]
 
 
 def test_the_guide_registers_a_compute_service_only_if_there_is_none(nova, tmp_path):

@@ -54,7 +54,7 @@ class Cinder:
             "database": {"connection": database},
             "oslo_concurrency": {"lock_path": folder},
             "keystone_authtoken": {"service_token_roles_required": True, **user},
-            "nova": {**user, "region_name": self.openstack.region, "interface": self.openstack.compute_interface},
+            "nova": user | self.openstack.nova_section,
         }
         write_ini(self.conf, sections)
         self.openstack.run(f"cinder-manage --config-file {self.conf} db sync")

@@ -62,8 +62,10 @@ def wait_for(condition, log, seconds=600):
 
 
 class OpenStack:
-    def __init__(self, folder, region="RegionOne", compute_interface="public"):
-        self.folder, self.region, self.compute_interface = folder, region, compute_interface
+    def __init__(self, folder, region="RegionOne", nova_section=None):
+        """``nova_section`` replaces the region in ``[nova]`` of Neutron and Cinder."""
+        self.folder, self.region = folder, region
+        self.nova_section = nova_section or {"region_name": region}
         self.ports, self.databases = json.loads((folder / "layout.json").read_text())
         self._sessions = {}
 
@@ -196,7 +198,7 @@ class OpenStack:
                 },
                 "ml2_type_vlan": {"network_vlan_ranges": "n1:100:199"},
                 "ml2_type_vxlan": {"vni_ranges": "1:100"},
-                "nova": {**user, "region_name": self.region, "endpoint_type": self.compute_interface},
+                "nova": user | self.nova_section,
                 "placement": {**user, "region_name": self.region},
             },
             "cyborg": {

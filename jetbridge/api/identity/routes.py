@@ -26,9 +26,10 @@ from jetbridge.identity.users import require_long_enough, stable_id
 REGION = "RegionOne"
 APPLICATION_CREDENTIAL = "application_credential"
 DOMAIN = {"id": "default", "name": "Default"}
+_COMPUTE_PATH = "/compute/v2.1"
 SERVICES = (
     # type, name, path of the endpoint
-    ("compute", "nova", "/compute/v2.1"),
+    ("compute", "nova", _COMPUTE_PATH),
     ("image", "glance", "/image"),
     ("identity", "keystone", "/identity/v3"),
     ("network", "neutron", "/network"),
@@ -46,6 +47,10 @@ router = APIRouter(prefix="/identity", include_in_schema=False)
 
 def _base(request: Request) -> str:
     return str(request.base_url).rstrip("/")
+
+
+def compute_url(request: Request) -> str:
+    return _base(request) + _COMPUTE_PATH
 
 
 def _stable_id(*parts: str) -> str:
