@@ -1,10 +1,11 @@
-"""What the config drive tells a guest about its ports. The simulator assigns no PCI addresses."""
+"""What the config drive tells a guest about its ports."""
 
 import json
 import re
 from pathlib import Path
 
 import pytest
+from lxml import etree
 
 from tests.system import volumes
 from tests.system.cloud import VF_CARD, host, running
@@ -47,6 +48,20 @@ def test_a_guest_with_a_whole_nic_is_told_its_vlan_without_asking_for_a_drive(cl
     assert device["mac"] == cloud.client.get(f"{cloud.url}/network/v2.0/ports/{port}").json()["port"]["mac_address"]
 
 
+@pytest.mark.parametrize("kind", ["normal", "direct", "direct-physical"])
+def test_a_tagged_port_has_the_address_at_which_the_guest_sees_it(cloud, kind):
+    first = {"uuid": cloud.client.get(f"{cloud.url}/network/v2.0/networks").json()["networks"][0]["id"]}
+    tagged = first if kind == "normal" else {"port": new_port(cloud, kind)}
+    guest = boot(cloud, networks=[first, tagged | {"tag": "data"}])
+    (device,) = devices_of(cloud)
+    addresses = etree.fromstring(guest.xml).xpath("devices/*[self::interface or self::hostdev]/address")
+    other, own = (
+        "0000:{}:{}.{}".format(*(each.get(part)[2:] for part in ("bus", "slot", "function"))) for each in addresses
+    )
+    assert (device["bus"], device["address"]) == ("pci", own)
+    assert other != own
+
+
 def test_an_attached_port_is_listed_from_the_next_start(cloud):
     guest = boot(cloud, config_drive=True)
     attachment = {"port_id": new_port(cloud, "direct"), "tag": "data"}
@@ -55,7 +70,7 @@ def test_an_attached_port_is_listed_from_the_next_start(cloud):
     guest.do("os-start")
     (device,) = devices_of(cloud)
     assert device["tags"] == ["data"]
-    assert device["vlan"] == 42
+    assert (device["vlan"], device["bus"]) == (42, "pci")
 
 
 @pytest.mark.slow
@@ -80,3 +95,4 @@ def test_tags_and_vlans_follow_a_server_through_its_life(launch, kind):
         disk, nic = json.loads(drive_files(drive)["openstack/latest/meta_data.json"])["devices"]
         mac = cloud.client.get(f"{cloud.url}/network/v2.0/ports/{port}").json()["port"]["mac_address"]
         assert (disk["tags"], nic["tags"], nic["vlan"], nic["mac"]) == (["scratch"], ["data"], 42, mac), action
+        assert nic["bus"] == "pci" or action == "rescue", action

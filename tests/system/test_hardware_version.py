@@ -13,6 +13,7 @@ from jetbridge.cli.main import run
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.guest.pcie_ports import SPARE_PORTS, free_ports
 from jetbridge.virt.guest.spec import CpuTopology
+from jetbridge.virt.simulated.addresses import with_addresses
 from jetbridge.virt.simulated.guest import with_ports
 from jetbridge.virt.xml import parse_xml
 from tests.system.cloud import T4, Cloud, fleet, gpu, host, running
@@ -185,7 +186,8 @@ with running(Path(sys.argv[1]), json.loads(sys.argv[2])) as cloud:
     wanted = flavor(cloud, json.loads(sys.argv[3]), vcpus=8)
     guest = Guest(cloud, cloud.boot(wanted, host="h1", networks="auto", config_drive=True))
     assert guest.wait_stable() == "ACTIVE"
-    print(json.dumps([guest.id, guest.xml]))
+    (domain,) = cloud.domains("h1").values()
+    print(json.dumps([guest.id, domain["xml"]]))
 """
 
 
@@ -211,6 +213,7 @@ def test_a_server_of_the_third_release_has_the_same_cpus_and_devices_after_a_rel
         subprocess.check_output(command, cwd=release, env={**os.environ, "PYTHONPATH": str(release)})
     )
     assert parse_domain(xml).cpu.topology == SHAPES[1]
+    xml = with_addresses(xml)  # that release's simulator assigned none
 
     cloud = Cloud(tmp_path)
     cloud.start()

@@ -11,6 +11,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.hostlink.credentials import Credential
 from jetbridge.service.restore import restore_backup
 from jetbridge.virt.guest import parse_domain
+from jetbridge.virt.simulated.addresses import with_addresses
 from jetbridge.virt.simulated.guest import with_ports
 from tests.system.allocations import check_allocations
 from tests.system.block_storage import BlockStorage
@@ -32,8 +33,8 @@ STATUSES = {
 
 def definitions(cloud):
     """Return the parts of each domain that a hard reboot must not change. It does enable discards."""
-    # Earlier simulators did not store the PCIe ports that libvirt adds.
-    texts = [with_ports(domain["xml"]) for host in HOSTS for domain in cloud.domains(host).values()]
+    # Earlier simulators did not store the PCIe ports and addresses that libvirt adds.
+    texts = [with_ports(with_addresses(domain["xml"])) for host in HOSTS for domain in cloud.domains(host).values()]
     guests = [parse_domain(text.replace(' discard="unmap"', "")) for text in texts]
     kept = ("uuid", "disks", "hostdevs", "mdevs", "interfaces", "controllers", "vcpu_pins", "firmware")
     return {guest.name: {name: getattr(guest, name) for name in kept} for guest in guests}

@@ -25,6 +25,7 @@ from jetbridge.virt.guest.tuning import tuned
 from jetbridge.virt.guest.volumes import volumes_of
 from jetbridge.virt.in_guest.recipe_script import GuestJob
 from jetbridge.virt.simulated import jobs, mdevs
+from jetbridge.virt.simulated.addresses import with_addresses
 from jetbridge.virt.simulated.consoles import SimulatedConsoles
 from jetbridge.virt.simulated.dhcp import SimulatedDhcp
 from jetbridge.virt.simulated.disks import SimulatedDisks, image_size, set_size
@@ -167,11 +168,11 @@ class SimulatedConnection:
             check_define(document, state.domains)
             existing = state.domains.get(document.name)
             if existing:
-                existing.xml = xml
+                existing.xml = with_addresses(xml)
             elif not self._machine.spec.uefi and parse_xml(xml).find("os[@firmware='efi']") is not None:
                 raise Refused("operation failed: Unable to find any firmware to satisfy 'efi'")
             else:
-                state.domains[document.name] = Domain(document.name, document.uuid, xml)
+                state.domains[document.name] = Domain(document.name, document.uuid, with_addresses(xml))
 
     def start_domain(
         self,
@@ -368,7 +369,7 @@ class SimulatedConnection:
                 assert found.id is not None
                 found.live_xml = as_text(live_domain(add_device(found.live_xml, xml), found.id))
             if found.xml is not None:
-                found.xml = add_device(found.xml, xml)
+                found.xml = with_addresses(add_device(found.xml, xml))
 
     def detach_device(self, domain: str, xml: str, *, defined: bool = False) -> None:
         with self._call("detach_device", domain=domain), self._machine.changing() as state:

@@ -7,24 +7,21 @@ from collections.abc import Mapping
 from lxml import etree
 
 from jetbridge.virt.guest.pcie_ports import NO_PORT_ERROR, add_ports, free_ports, is_pcie
+from jetbridge.virt.simulated.addresses import with_addresses
 from jetbridge.virt.simulated.hardware import Part
 from jetbridge.virt.simulated.rules import DomainDocument, Refused, is_pci, pci_use
 from jetbridge.virt.xml import Element, parse_xml
 
-_FIRST_BUS = 5  # q35 root ports come first
 _ROOT_PORT = "devices/controller[@model='pcie-root-port']"
 
 
 def live_domain(xml: str, number: int) -> Element:
-    """Return a running domain's XML: with its id, and the alias and guest address that libvirt gives each hostdev."""
-    root = parse_xml(xml)
+    """Return a running domain's XML: with its id, its guest addresses, and the alias that libvirt gives each hostdev."""
+    root = parse_xml(with_addresses(xml))
     root.set("id", str(number))
     for index, device in enumerate(_host_devices(root)):
         if device.find("alias") is None:
             etree.SubElement(device, "alias", name=f"hostdev{index}")
-        if device.find("address") is None:
-            bus = f"0x{_FIRST_BUS + index:02x}"
-            etree.SubElement(device, "address", type="pci", domain="0x0000", bus=bus, slot="0x00", function="0x0")
         etree.indent(device, level=2)  # one element per line, as libvirt writes it
     return root
 
