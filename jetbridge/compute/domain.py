@@ -57,6 +57,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.hardware_version import TUNED
 from jetbridge.model.load import reports_load
+from jetbridge.model.machine_type import family_of, nearest_offered
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
 from jetbridge.numa.preference import NodePreference
@@ -70,7 +71,13 @@ from jetbridge.virt.guest.firmware import with_firmware_of
 from jetbridge.virt.guest.layout import layout_of
 from jetbridge.virt.guest.manual import keep_devices
 from jetbridge.virt.guest.pcie_ports import with_spare_ports
-from jetbridge.virt.guest.regenerate import keep_layout, keep_moved_layout, keeps_buses, with_released_devices
+from jetbridge.virt.guest.regenerate import (
+    keep_layout,
+    keep_moved_layout,
+    keeps_buses,
+    with_offered_machine,
+    with_released_devices,
+)
 from jetbridge.virt.guest.translate import Translation
 from jetbridge.virt.guest.vacate import vacated
 from jetbridge.virt.in_guest import boot_hook, load_reporter, login_script, recipe_script
@@ -303,9 +310,9 @@ def define_domain(
         if firmware.is_outdated(host, claim, previous):
             before = with_firmware_of(before, xml)
         has_new_buses, xml = not keeps_buses(xml, before), keep_layout(xml, before)
+        xml = with_offered_machine(xml, _machine_types(host))
     elif layout:
-        machines = machine_types(host.connection.capabilities(), _options(host, store.node(host)).arch)
-        xml = keep_moved_layout(xml, layout, machines)
+        xml = keep_moved_layout(xml, layout, _machine_types(host))
     is_upgrade = bool(previous and hardware_version_of(previous) < TUNED)
     if claim.server.hardware_version >= TUNED and (has_new_buses or is_upgrade) and not host.settings.num_pcie_ports:
         xml = with_spare_ports(xml)
@@ -345,7 +352,7 @@ def _translation(
     host: AgentHost, context: RequestContext, claim: Claim, devices: GuestDevices, files: GuestFiles | None = None
 ) -> Translation:
     server, node, properties = claim.sized_server, store.node(host), claim.spec.image_properties
-    return guest_spec(
+    translation = guest_spec(
         server,
         image_properties=properties,
         devices=devices,
@@ -361,6 +368,24 @@ def _translation(
         volumes=[volumes.guest_volume(host, claim, each) for each in server.attached_volumes],
         cds=cds.in_folder(host, claim),
     )
+    return _on_offered_machine(host, translation)
+
+
+def _on_offered_machine(host: AgentHost, translation: Translation) -> Translation:
+    """Replace a version of the machine type that the host lacks. Nova's snapshots name that of their old host."""
+    wanted = translation.guest.machine
+    if wanted == family_of(wanted) or (machine := nearest_offered(wanted, _machine_types(host))) == wanted:
+        return translation
+    text = (
+        f"The host lacks the machine type {wanted}, so the guest has the host's version of {machine}. For new servers,"
+        f" set the image's hw_machine_type or the flavor's hw:machine_type to {machine}."
+    )
+    warnings = (*translation.warnings, GuestWarning("setting-ignored", text))
+    return Translation(replace(translation.guest, machine=machine), warnings)
+
+
+def _machine_types(host: AgentHost) -> dict[str, int]:
+    return machine_types(host.connection.capabilities(), _options(host, store.node(host)).arch)
 
 
 def start_domain(

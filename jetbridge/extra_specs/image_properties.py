@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from jetbridge.extra_specs.key import BOOLEAN
 from jetbridge.extra_specs.table import VIDEO_WITH_RAM, image_key
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.machine_type import family_of
 
 BOOT_PROPERTIES = frozenset(
     ("hw_machine_type", "hw_firmware_type", "os_secure_boot", "hw_disk_bus", "hw_tpm_version", "hw_tpm_model")
@@ -40,7 +41,7 @@ def effective_properties(flavor: Flavor, written: Mapping[str, str]) -> dict[str
         image_or_flavor("hw:machine_type") or needs_q35
     ):
         properties["hw_machine_type"] = "pc"  # Nova's default, and the only machine with IDE
-    has_ide = image_or_flavor("hw:machine_type").startswith("pc") and "q35" not in image_or_flavor("hw:machine_type")
+    has_ide = family_of(image_or_flavor("hw:machine_type")) == "pc"
     unused = {
         # Nova boots with these until the guest needs a CD-ROM drive. Here the drive gets a bus that exists.
         "hw_cdrom_bus": image_or_flavor("hw_cdrom_bus") == "virtio"

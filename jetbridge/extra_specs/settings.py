@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from jetbridge.errors import NotSupported
 from jetbridge.extra_specs.key import Value
 from jetbridge.extra_specs.table import BY_NAME
+from jetbridge.model.machine_type import family_of
 
 
 @dataclass(frozen=True)
@@ -58,8 +59,7 @@ class GuestSettings:
     @property
     def i440fx(self) -> bool:
         """Whether the machine is the older PC, which has IDE but no PCI Express."""
-        machine = self.text("hw:machine_type")
-        return machine.startswith("pc") and "q35" not in machine
+        return family_of(self.text("hw:machine_type")) == "pc"
 
     @property
     def address_mode(self) -> str:

@@ -66,7 +66,7 @@ _OFF = (False,)
 # fmt: off
 KEYS: tuple[Key, ...] = (
     # Firmware and machine
-    _guest(*_hw("machine_type"), _MACHINE, "QEMU machine type. Default: q35, pc for an image with an IDE bus, or virt on aarch64.", Conflict.IMAGE),
+    _guest(*_hw("machine_type"), _MACHINE, "QEMU machine type. Default: q35, pc for an image with an IDE bus, or virt on aarch64. A host that lacks the version uses its newest.", Conflict.IMAGE),
     _guest("", "hw_firmware_type", one_of("bios uefi"), "Firmware. Default: bios, or uefi on aarch64."),
     _guest("os:secure_boot", "os_secure_boot", one_of("required disabled optional"),
            "Secure Boot, with UEFI on q35. `optional` enables it on hosts that support it."),

@@ -4,8 +4,9 @@ import pytest
 from lxml import etree
 
 from jetbridge.image.tiny import tiny_disk
-from tests.system.cloud import fleet, host
+from tests.system.cloud import fleet, host, running
 from tests.system.conftest import deployed
+from tests.system.moves import Guest
 
 CEPH = {
     "hw_scsi_model": "virtio-scsi",
@@ -79,14 +80,18 @@ def cloud(request, tmp_path_factory):
         yield started
 
 
-def request_server(cloud, properties):
+def upload(cloud, properties):
     images = f"{cloud.url}/image/v2/images"
     image = cloud.client.post(images, json={"disk_format": "raw", "container_format": "bare", **properties}).json()[
         "id"
     ]
     headers = {"Content-Type": "application/octet-stream"}
     cloud.client.put(f"{images}/{image}/file", content=tiny_disk()[:512], headers=headers)
-    server = {"name": "s", "flavorRef": "three", "imageRef": image, "networks": "auto"}
+    return image
+
+
+def request_server(cloud, properties):
+    server = {"name": "s", "flavorRef": "three", "imageRef": upload(cloud, properties), "networks": "auto"}
     return cloud.client.post("/servers", json={"server": server})
 
 
@@ -104,6 +109,72 @@ def test_an_image_that_nova_boots_gives_the_same_guest(cloud, name):
     server = boot(cloud, properties)
     (xml,) = (domain["xml"] for domain in cloud.domains("h1").values() if server in domain["xml"])
     assert etree.fromstring(xml).xpath(expected), xml
+
+
+def machine_of(guest):
+    return etree.fromstring(guest.xml).find("os/type").get("machine")
+
+
+@pytest.mark.parametrize(
+    ("written", "expected"),
+    [
+        ("pc-i440fx-rhel7.6.0", "pc"),
+        ("pc-q35-rhel9.4.0", "q35"),
+        ("pc-i440fx-jammy", "pc"),
+        ("pc-q35-noble", "q35"),
+        ("pc-q35-99.0", "q35"),
+        ("pc-1.2", "pc"),
+        ("pc-q35-7.2", "pc-q35-7.2"),
+    ],
+)
+def test_a_machine_version_that_the_host_lacks_becomes_its_own_with_a_warning(cloud, written, expected):
+    of_image = Guest(cloud, boot(cloud, NOVA_SNAPSHOT | {"hw_machine_type": written}))
+    of_flavor = Guest.boot(cloud, {"hw:machine_type": written})
+    for guest in (of_image, of_flavor):
+        assert machine_of(guest) == expected
+        warnings = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}").json()["server"]["guest_warnings"]
+        assert (written in str(warnings)) == (written != expected)
+        cloud.delete(guest.id)
+
+
+def test_a_hard_reboot_replaces_a_machine_version_that_the_host_has_lost(tmp_path):
+    with running(tmp_path, fleet(host("h1", []))) as cloud:
+        guest = Guest.boot(cloud, {"hw:machine_type": "pc-q35-7.2"})
+        guest.do("os-stop")
+        cloud.stop()
+        for path in (each for each in (cloud.state / "sim").rglob("*") if each.suffix in (".json", ".xml")):
+            path.write_text(path.read_text().replace("pc-q35-7.2", "pc-q35-2.4"))
+        cloud.start()
+        assert machine_of(guest) == "pc-q35-2.4"
+        assert (guest.do("reboot", {"type": "HARD"}), machine_of(guest)) == ("ACTIVE", "q35")
+
+
+@pytest.mark.slow
+def test_a_snapshot_of_a_red_hat_cloud_runs_on_every_path(launch):
+    cloud = launch(fleet(host("h1", []), host("h2", [])))
+    image = upload(cloud, NOVA_SNAPSHOT | {"hw_machine_type": "pc-i440fx-rhel7.6.0"})
+    guest = Guest.boot(cloud, {})
+    for action, argument, status in (
+        ("rebuild", {"imageRef": image}, "ACTIVE"),
+        ("reboot", {"type": "HARD"}, "ACTIVE"),
+        ("rescue", {"rescue_image_ref": image}, "RESCUE"),
+        ("unrescue", None, "ACTIVE"),
+        ("migrate", None, "VERIFY_RESIZE"),
+        ("confirmResize", None, "ACTIVE"),
+    ):
+        assert (guest.do(action, argument), machine_of(guest)) == (status, "pc"), action
+    cloud.act(guest.id, "shelve", None)
+    cloud.wait(guest.id, "SHELVED_OFFLOADED")
+    assert (guest.do("unshelve"), machine_of(guest)) == ("ACTIVE", "pc")
+
+
+def test_a_machine_type_of_another_architecture_is_named_before_a_host_is_tried(cloud):
+    server = request_server(cloud, {"hw_machine_type": "virt-rhel9.4.0"}).json()["server"]["id"]
+    assert "hw_machine_type=virt-rhel9.4.0 is for aarch64" in cloud.wait(server, "ERROR")["fault"]["message"]
+    guest = Guest(cloud, boot(cloud, {}))
+    rebuild = {"rebuild": {"imageRef": upload(cloud, {"hw_machine_type": "pseries"})}}
+    refused = cloud.client.post(f"/servers/{guest.id}/action", json=rebuild)
+    assert (refused.status_code, "hw_machine_type=pseries" in refused.text) == (400, True), refused.text
 
 
 def test_require_quiesce_refuses_only_the_snapshot_of_a_running_server(cloud):

@@ -13,8 +13,7 @@ from jetbridge.cli.main import run
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.guest.pcie_ports import SPARE_PORTS, free_ports
 from jetbridge.virt.guest.spec import CpuTopology
-from jetbridge.virt.simulated.addresses import with_addresses
-from jetbridge.virt.simulated.guest import with_ports
+from jetbridge.virt.simulated.guest import as_text, live_domain, with_ports
 from jetbridge.virt.xml import parse_xml
 from tests.system.cloud import T4, Cloud, fleet, gpu, host, running
 from tests.system.lost_data import back_up, recover, unused_disks
@@ -213,7 +212,7 @@ def test_a_server_of_the_third_release_has_the_same_cpus_and_devices_after_a_rel
         subprocess.check_output(command, cwd=release, env={**os.environ, "PYTHONPATH": str(release)})
     )
     assert parse_domain(xml).cpu.topology == SHAPES[1]
-    xml = with_addresses(xml)  # that release's simulator assigned none
+    xml = as_text(live_domain(xml, 1))  # that release's simulator defined no addresses
 
     cloud = Cloud(tmp_path)
     cloud.start()

@@ -9,6 +9,7 @@ from operator import attrgetter
 from typing import Any
 
 from jetbridge.model.host_state import HostState
+from jetbridge.model.machine_type import ARCHITECTURES, family_of
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.conditions import satisfies
@@ -96,10 +97,10 @@ def _image_requirements(spec: RequestSpec) -> dict[str, str]:
 
 
 class ImagePropertiesFilter(ProfileFilter):
-    """Requires the image's architecture, hypervisor type, VM mode and hypervisor version. No CPU is emulated."""
+    """Requires the image's architecture and machine, hypervisor type and version, and VM mode. No CPU is emulated."""
 
     def request_inputs(self, spec: RequestSpec) -> Hashable:
-        return tuple(_image_requirements(spec).items())
+        return tuple(_image_requirements(spec).items()), _machine_type(spec)
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
         required = _image_requirements(spec)
@@ -114,7 +115,23 @@ class ImagePropertiesFilter(ProfileFilter):
             if value and _SYNONYMS.get(value, value) not in values:
                 text = f"the image needs {name}={required[name]}, and the host supports {' and '.join(values)}"
                 return Reason("image.properties", text, hint="use another image, or correct its property")
-        return _version_refusal(state.hypervisor.version, required.get("img_hv_requested_version"))
+        version = required.get("img_hv_requested_version")
+        return _machine_refusal(arch, *_machine_type(spec)) or _version_refusal(state.hypervisor.version, version)
+
+
+def _machine_type(spec: RequestSpec) -> tuple[str, str]:
+    """Return the setting that names the machine type, and its value."""
+    if machine := spec.image_properties.get("hw_machine_type", "").strip():
+        return "the image's hw_machine_type", machine
+    return "the flavor's hw:machine_type", spec.flavor.extra_specs.get("hw:machine_type", "").strip()
+
+
+def _machine_refusal(arch: str, setting: str, machine: str) -> Reason | None:
+    needed = ARCHITECTURES.get(family_of(machine), arch)
+    if arch.startswith(needed):
+        return None
+    text = f"{setting}={machine} is for {needed}, and the host is {arch}"
+    return Reason("image.properties", text, hint=f"use an image and a flavor for {arch}")
 
 
 def _version_refusal(version: int, condition: str | None) -> Reason | None:

@@ -6,10 +6,11 @@ change a device's address.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from copy import deepcopy
 
 from jetbridge.model.hardware_version import VENDOR_LAYOUT
+from jetbridge.model.machine_type import family_of, nearest_offered
 from jetbridge.virt.guest import mapping
 from jetbridge.virt.guest.definition import gpu_nodes_in, hardware_version_in
 from jetbridge.virt.guest.layout import released_hostdevs, slot_of
@@ -22,7 +23,6 @@ _WINDOW = f"{_ROOT_BUS}/pcihole64"
 _ROOT_PORTS = "controller[@model='pcie-root-port']"
 _PCI_ADDRESS = "address[@type='pci']"
 _PLAIN_BUSES = ("pcie-root", "pci-root", "pcie-root-port", "pcie-to-pci-bridge", "pci-bridge")
-_VERSIONS_OF = {"q35": "pc-q35-", "pc": "pc-i440fx-", "virt": "virt-"}
 
 
 def keep_layout(regenerated: str, previous: str) -> str:
@@ -71,16 +71,21 @@ def keep_moved_layout(regenerated: str, layout: str, machines: Mapping[str, int]
     """
     new, old = mapping.read(regenerated), mapping.read(layout)
     kind, before = new.findall("os/type")[0], "".join(each.get("machine", "") for each in old.findall("os/type"))
-    if _family(before) != _family(wanted := kind.get("machine", "")):
+    if family_of(before) != family_of(wanted := kind.get("machine", "")):
         return regenerated
-    if wanted in _VERSIONS_OF and machines.get(before, 0) >= int(new.findtext("vcpu") or 1):
+    if wanted == family_of(wanted) and machines.get(before, 0) >= int(new.findtext("vcpu") or 1):
         kind.set("machine", before)
     moved = _on_old_buses(new, old)
     return mapping.to_text(new if moved is None else moved)
 
 
-def _family(machine: str) -> str:
-    return next((alias for alias, prefix in _VERSIONS_OF.items() if machine.startswith(prefix)), machine)
+def with_offered_machine(xml: str, machines: Collection[str]) -> str:
+    """Replace a kept version of the machine type that the host has lost, as it can by an upgrade of QEMU."""
+    domain = mapping.read(xml)
+    kind = domain.findall("os/type")[0]
+    if kept := kind.get("machine"):
+        kind.set("machine", nearest_offered(kept, machines))
+    return mapping.to_text(domain)
 
 
 def _on_old_buses(new: Element, old: Element) -> Element | None:

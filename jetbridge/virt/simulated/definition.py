@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from jetbridge.virt.xml import Element
 
-_MACHINE = re.compile(r"q35|pc|pc-(?:q35|i440fx)-[2-8]\.\d+")
+_MACHINE = re.compile(r"q35|pc|pc-(?:q35|i440fx)-[78]\.2")  # as in the host's capabilities
 _MAX_VCPUS_Q35, _MAX_VCPUS_XAPIC = 1024, 255
 
 

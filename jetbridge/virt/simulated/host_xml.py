@@ -16,6 +16,10 @@ _GUEST = """
       <emulator>/usr/bin/qemu-system-x86_64</emulator>
       <machine maxCpus='1024'>pc-q35-8.2</machine>
       <machine canonical='pc-q35-8.2' maxCpus='1024'>q35</machine>
+      <machine maxCpus='1024'>pc-q35-7.2</machine>
+      <machine maxCpus='255'>pc-i440fx-8.2</machine>
+      <machine canonical='pc-i440fx-8.2' maxCpus='255'>pc</machine>
+      <machine maxCpus='255'>pc-i440fx-7.2</machine>
       <domain type='qemu'/>
       <domain type='kvm'/>
     </arch>
