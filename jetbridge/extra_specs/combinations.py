@@ -74,10 +74,10 @@ def _machine_problems(settings: GuestSettings, image: Mapping[str, str]) -> Prob
         # On QEMU 7.2 such a guest boots with corrupt ACPI tables, and finds no disk and no NIC.
         yield "hw:tpm_version", "with ramdisk_id it needs hw_firmware_type=uefi"
     if settings.text("os:secure_boot") == "required":
-        if settings.text("hw_firmware_type") != "uefi":
-            yield "os:secure_boot", "it needs the image property hw_firmware_type='uefi'"
         if settings.i440fx:
             yield "os:secure_boot", "it needs hw_machine_type=q35"
+        if settings.text("hw_firmware_type") != "uefi":
+            yield "os:secure_boot", "it needs the image property hw_firmware_type='uefi'"
     if settings.text("hw:viommu_model") and settings.i440fx:
         yield "hw:viommu_model", "it needs hw_machine_type=q35"
     for name in ("hw_disk_bus", "hw_cdrom_bus"):

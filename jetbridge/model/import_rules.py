@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from jetbridge.pci.request import AliasTable
-from jetbridge.views.nova_import import ImportRules
+from jetbridge.pci.request import Alias, AliasTable
+from jetbridge.views.nova_import import ImportAlias, ImportRules
+
+
+def import_alias(alias: Alias) -> ImportAlias:
+    return {"numa_policy": alias.numa_policy.value, "properties": [dict(each) for each in alias.properties]}
 
 
 def import_rules(aliases: AliasTable, filters: Iterable[str], *, pci_in_placement: bool) -> ImportRules:
     return {
-        "aliases": {
-            name: {"numa_policy": alias.numa_policy.value, "properties": [dict(each) for each in alias.properties]}
-            for name, alias in aliases.items()
-        },
+        "aliases": {name: import_alias(alias) for name, alias in aliases.items()},
         "pci_in_placement": pci_in_placement,
         "filters": list(filters),
     }

@@ -26,11 +26,12 @@ def test_unified_limits_are_imported_instead_of_the_databases(nova, cloud, tmp_p
     project = openstack.session("alice").get_project_id()
     endpoint = next(e for e in keystone.get("/endpoints").json()["endpoints"] if e["url"] == openstack.url("nova"))
     scope = {"service_id": endpoint["service_id"], "region_id": "RegionOne"}
-    for name, limit in {"servers": 3, "class:VGPU": 2, "class:DISK_GB": 50}.items():
+    for name, limit in {"servers": 3, "class:VGPU": 2, "class:DISK_GB": 50, "class:VCPU": 20, "class:PCPU": 0}.items():
         registered = {**scope, "resource_name": name, "default_limit": limit}
         keystone.post("/registered_limits", json={"registered_limits": [registered]})
-    own = {**scope, "project_id": project, "resource_name": "class:VGPU", "resource_limit": 5}
-    keystone.post("/limits", json={"limits": [own]})
+    for name, limit in {"class:VGPU": 5, "class:PCPU": 128}.items():
+        own = {**scope, "project_id": project, "resource_name": name, "resource_limit": limit}
+        keystone.post("/limits", json={"limits": [own]})
     login = {name: value for name, value in openstack.credentials("admin").items() if "project" not in name}
     login |= {"auth_type": "password", "system_scope": "all"}
     for choice in ({"endpoint_id": endpoint["id"]}, {"endpoint_service_name": "nova"}):
@@ -39,7 +40,8 @@ def test_unified_limits_are_imported_instead_of_the_databases(nova, cloud, tmp_p
         assert run_import(nova, cloud, "--only", "quotas", "--config-file", str(conf)) == 0
         assert "DISK_GB=50 is left out" in capsys.readouterr().err
     rows = cloud.client.get(f"{cloud.url}/jetbridge/v1/quotas/{project}").json()["quotas"]
-    assert {row["resource"]: row["limit"] for row in rows if row["limit"] > 0} == {"instances": 3, "VGPU": 5}
+    limits = {row["resource"]: row["limit"] for row in rows if row["limit"] > 0}
+    assert limits == {"instances": 3, "cores": 148, "VGPU": 5}
 
 
 def test_a_device_profile_must_have_the_groups_of_novas(nova, cloud, request, capsys):

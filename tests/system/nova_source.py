@@ -2,8 +2,10 @@
 
 import json
 import sqlite3
+import threading
 import uuid
-from contextlib import closing
+from contextlib import closing, contextmanager
+from http.server import BaseHTTPRequestHandler, HTTPServer
 
 from tests.system.cloud import T4_ALIAS
 
@@ -24,6 +26,30 @@ TABLES = {
 
 def alias_line(**changes):
     return f"[pci]\nalias = {json.dumps(T4_ALIAS | changes)}\n"
+
+
+@contextmanager
+def unified_limits(defaults, own):
+    """Serve Keystone's limits by resource class, with ``own`` for project p. Yield the options for nova.conf."""
+    documents = {
+        "services": [{"id": "nova"}],
+        "registered_limits": [{"resource_name": f"class:{name}", "default_limit": n} for name, n in defaults.items()],
+        "limits": [
+            {"project_id": "p", "resource_name": f"class:{name}", "resource_limit": n} for name, n in own.items()
+        ],
+    }
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_GET(self):
+            self.send_response(200)
+            self.end_headers()
+            self.wfile.write(json.dumps(documents).encode())
+
+    with HTTPServer(("127.0.0.1", 0), Handler) as keystone:
+        threading.Thread(target=keystone.serve_forever, args=(0.01,), daemon=True).start()
+        url = f"http://127.0.0.1:{keystone.server_port}/v3"
+        yield f"[quota]\ndriver = nova.quota.UnifiedLimitsDriver\n[oslo_limit]\nendpoint_override = {url}\n"
+        keystone.shutdown()
 
 
 class NovaSource:

@@ -8,9 +8,12 @@ import pytest
 from jetbridge.api.compute.keypairs import generate
 from jetbridge.api.middleware.auth import stable_id
 from jetbridge.cli.main import run
+from jetbridge.db.nova import NovaDatabase
+from jetbridge.diagnose.nova.conf import NovaConf
+from jetbridge.diagnose.nova.importing.quotas import read_quotas
 from tests.servers.databases import SERVERS
 from tests.system.cloud import fleet, gpu, host, running
-from tests.system.nova_source import NovaSource, alias_line
+from tests.system.nova_source import NovaSource, alias_line, unified_limits
 from tests.system.separate import SeparateCloud
 from tests.system.teams import VISION, Teams, host_of, with_users
 
@@ -151,7 +154,8 @@ def test_a_repeated_import_overwrites_nothing_and_names_each_difference(teams, n
         ({"capabilities:host_ip": "192.0.2.1"}, "", "do not report"),
         ({"site:licence": "yes"}, FILTERS + "LicenceFilter", "LicenceFilter may read it"),
         ({"hw:mem_encryption": "true"}, "", "memory encryption"),
-        ({"hw:cpu_polcy": "dedicated"}, "", "did you mean hw:cpu_policy"),
+        ({"hw:numa_mempolicy": "strict"}, FILTERS + "LicenceFilter", "LicenceFilter may read it"),
+        ({"os:secure_boot": "required", "hw:machine_type": "pc"}, "", "needs hw_machine_type=q35"),
         ({"resources:VCPU": "0", "resources:CUSTOM_METAL": "1"}, "", "resources:VCPU"),
         ({"accel:device_profile": "fpga"}, "", "Could not read Nova's accelerator service"),
     ],
@@ -161,6 +165,64 @@ def test_a_flavor_that_would_mean_something_else_is_refused(teams, nova, importe
     nova.flavor("other", specs)
     assert reason in imported(teams, "--yes", "--only", "flavors", code=1)["other"]["detail"]
     assert teams.send("GET", "/flavors/other").status_code == 404
+
+
+@pytest.mark.parametrize(
+    ("key", "value", "warning"),
+    [
+        ("hw:numa_mempolicy", "strict", "has no effect"),
+        ("hw:cpu_polcy", "dedicated", "did you mean hw:cpu_policy"),
+        ("os:secure_boot", "required", "hw_firmware_type=uefi"),
+        ("hw:machine_type", "pc-i440fx-rhel7.6.0", "Nova ignores it"),
+    ],
+)
+def test_a_flavor_that_boots_is_imported_with_a_warning_about_its_key(teams, nova, imported, key, value, warning):
+    name = key.partition(":")[2]
+    nova.flavor(name, {key: value})
+    assert warning in str(imported(teams, "--yes", "--only", "flavors")[name]["warnings"])
+    assert teams.ok("GET", f"/flavors/{name}/os-extra_specs")["extra_specs"] == {key: value}
+    (capacity,) = (each for each in teams.ok("GET", "/jetbridge/v1/capacity")["flavors"] if each["name"] == name)
+    assert capacity["fits"] > 0
+
+
+@pytest.mark.parametrize(("product", "action"), [("1eb8", "create"), ("1EB8", "create"), ("2330", "refuse")])
+def test_an_alias_may_be_in_the_files_of_several_services(teams, nova, imported, tmp_path, product, action):
+    in_placement = "[filter_scheduler]\npci_in_placement = true\n"
+    nova.conf.write_text(alias_line() + in_placement)
+    (scheduler := tmp_path / "scheduler.conf").write_text(
+        alias_line(product_id=product, numa_policy="legacy") + in_placement
+    )
+    nova.flavor("twice", GPU)
+    words = "--dry-run", "--only", "flavors", "--config-file", str(scheduler)
+    assert imported(teams, *words, code=int(action == "refuse"))["twice"]["action"] == action
+
+
+PINNED = {"hw:cpu_policy": "dedicated"}
+WORKAROUND = "[workarounds]\nunified_limits_count_pcpu_as_vcpu = true"
+
+
+@pytest.mark.parametrize(
+    ("defaults", "own", "specs", "conf", "cores"),
+    [
+        ({"VCPU": 20, "PCPU": 128}, {}, PINNED, "", (148, None)),
+        ({"VCPU": 20, "PCPU": 0}, {"PCPU": 128}, PINNED, "", (20, 148)),
+        ({"VCPU": 20, "PCPU": 8}, {"VCPU": 100}, {}, "", (28, 108)),
+        ({"VCPU": 20, "PCPU": 8}, {"PCPU": -1}, PINNED, "", (28, -1)),
+        ({"VCPU": 2**31 - 1, "PCPU": 8}, {}, PINNED, "", (2**31 - 1, None)),
+        ({"PCPU": 8}, {}, PINNED, "", (-1, None)),
+        ({"VCPU": 20}, {}, {}, "", (20, None)),
+        ({"VCPU": 20}, {}, PINNED, "", (-1, None)),
+        ({"VCPU": 20}, {}, PINNED, WORKAROUND, (20, None)),
+        ({"VCPU": 20}, {}, {"resources:PCPU": "2"}, WORKAROUND, (-1, None)),
+    ],
+)
+def test_cores_admits_the_shared_and_the_dedicated_cpus_of_unified_limits(nova, defaults, own, specs, conf, cores):
+    nova.flavor("any", specs)
+    with unified_limits(defaults, own) as options:
+        nova.conf.write_text(options + conf)
+        items = read_quotas(NovaConf([nova.conf]), NovaDatabase(f"sqlite:///{nova.database}", cells_needed=False))
+    found = {item.name: item.fields["limits"] for item in items}
+    assert (found["default"], found.get("project p")) == tuple(each and {"cores": each} for each in cores)
 
 
 def test_a_refused_object_leaves_nothing_and_stops_no_other(teams, nova, imported):

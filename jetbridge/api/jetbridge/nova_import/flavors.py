@@ -11,16 +11,17 @@ from pydantic import BeforeValidator, Field
 from jetbridge import limits
 from jetbridge.accelerator.profile import PROFILE
 from jetbridge.api.call import Call
-from jetbridge.api.compute.extra_specs import SpecKey, SpecValue, check_extra_specs
+from jetbridge.api.compute.extra_specs import SpecKey, SpecValue, check_extra_specs, ineffective_spec_warnings
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.compute.flavors import FlavorId
 from jetbridge.api.compute.server_profiles import profile_named
 from jetbridge.api.fields import LongDescription, Name, Positive, Whole
 from jetbridge.api.jetbridge.nova_import.importable import Importable, differences, left_alone
-from jetbridge.api.microversions import MAXIMUM
+from jetbridge.api.microversions import MINIMUM
 from jetbridge.db import flavors as db
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound
+from jetbridge.extra_specs.image_needs import needed_properties
 from jetbridge.model.flavor import Flavor
 from jetbridge.quota import objects
 from jetbridge.reasons import counted, some
@@ -60,7 +61,7 @@ class NovaFlavor(Importable):
         with call.services.database.read() as conn:
             if self._existing(conn):
                 return
-        check_extra_specs(self.extra_specs, MAXIMUM)
+        check_extra_specs(self.extra_specs, MINIMUM)  # from 2.86, it also refuses keys that a boot ignores
         request_for(call, self._flavor())
         if self.profile_groups is not None and (name := self.extra_specs.get(PROFILE)):
             ours = list(profile_named(call, name).groups)
@@ -82,7 +83,15 @@ class NovaFlavor(Importable):
         for project in self.projects:
             db.add_project(conn, self.flavorid, project)
         access = "public" if self.is_public else f"for {counted(len(self.projects), 'project')}"
-        return {"action": "create", "detail": f"{counted(len(self.extra_specs), 'key')}, {access}", "warnings": []}
+        detail = f"{counted(len(self.extra_specs), 'key')}, {access}"
+        return {"action": "create", "detail": detail, "warnings": self._warnings()}
+
+    def _warnings(self) -> list[str]:
+        warnings = ineffective_spec_warnings(self.extra_specs)
+        if needed := needed_properties(self._flavor()):
+            example = " and ".join(f"{name}={value}" for name, value in needed.items())
+            warnings.append(f"it boots only images that complete its keys, as with {example}")
+        return warnings
 
 
 def _fields(flavor: Flavor) -> dict[str, object]:

@@ -75,6 +75,8 @@ def flavor_warnings(specs: Mapping[str, str], ours: ImportRules) -> Iterator[str
             yield f"{key}={value}: each host decides what this class is. Configure it as under Nova"
         elif key == "hw:tpm_version":
             yield f"{key}={value}: the TPM's state is not encrypted here"
+        elif key == "hw:machine_type":
+            yield f"{key}={value}: Nova ignores it, and here it applies to images without hw_machine_type"
         elif flavor_key(key) is None and set(_unscoped_readers(key)).isdisjoint(ours["filters"]):
             yield f"{key}={value} is copied, but has no effect of its own here"
 
@@ -118,13 +120,13 @@ def _alias_refusals(term: str, nova: ImportRules, ours: ImportRules) -> Iterator
             yield f"nova.conf has no alias {name} that Jetbridge accepts. Pass the file of Nova's API, and lint it"
         elif own is None:
             yield f"copy the [pci]alias lines of {name} to jetbridge.conf, and restart Jetbridge"
-        elif _described(theirs) != _described(own):
-            yield f"{name} is {_described(theirs)} in Nova, and {_described(own)} here. Copy Nova's [pci]alias lines"
+        elif described(theirs) != described(own):
+            yield f"{name} is {described(theirs)} in Nova, and {described(own)} here. Copy Nova's [pci]alias lines"
         elif nova["pci_in_placement"] != ours["pci_in_placement"] and _depends_on_placement(theirs):
             yield f"{name} has traits or a resource class. Set [filter_scheduler]pci_in_placement as in Nova"
 
 
-def _described(alias: ImportAlias) -> str:
+def described(alias: ImportAlias) -> str:
     lines = set()
     for properties in alias["properties"]:
         ids = {key: str(properties[key]).lower() for key in ("vendor_id", "product_id") if key in properties}

@@ -30,6 +30,7 @@ _UNIFIED_NAMES = {
 Limits = dict[tuple[str | None, str | None], dict[str, int]]
 """By project and user. The defaults have neither."""
 _DEFAULT = (None, None)
+_LARGEST_LIMIT = 2**31 - 1
 
 
 def read_quotas(conf: NovaConf, database: NovaDatabase) -> list[Item]:
@@ -38,6 +39,7 @@ def read_quotas(conf: NovaConf, database: NovaDatabase) -> list[Item]:
         limits, warnings = _from_database(conf, database)
     elif driver == "nova.quota.UnifiedLimitsDriver":
         limits, warnings = _from_keystone(conf)
+        limits = _with_dedicated_cpus(limits, _counts_pcpu(conf, database))
     elif driver == "nova.quota.NoopQuotaDriver":
         limits, warnings = {_DEFAULT: {}}, [f"no limit is copied, because {driver} enforces none"]
     else:
@@ -89,5 +91,27 @@ def _from_keystone(conf: NovaConf) -> tuple[Limits, list[str]]:
                 limits[row.get("project_id"), None][resource] = row[value]
     return limits, [
         "a resource without a registered limit is unlimited here, though Nova may refuse it",
-        "class:VCPU becomes cores, which also counts dedicated CPUs",
+        "cores is the sum of class:VCPU and class:PCPU, because it counts shared and dedicated CPUs alike",
     ]
+
+
+def _counts_pcpu(conf: NovaConf, database: NovaDatabase) -> bool:
+    """Return whether Nova counts the CPUs of any flavor as class:PCPU."""
+    policies = () if conf.enabled("workarounds", "unified_limits_count_pcpu_as_vcpu") else ("dedicated", "mixed")
+    all_specs = (flavor["extra_specs"] for flavor in database.flavors())
+    return any(specs.get("hw:cpu_policy") in policies or specs.get("resources:PCPU", "0") != "0" for specs in all_specs)
+
+
+def _with_dedicated_cpus(limits: Limits, counts_pcpu: bool) -> Limits:
+    """Add class:PCPU to cores, so that each server that Nova admits is admitted here.
+
+    Nova does not limit a class that has no registered limit, unless it is configured to.
+    """
+    defaults = {"cores": UNLIMITED, "PCPU": UNLIMITED if counts_pcpu else 0} | limits[_DEFAULT]
+    merged: Limits = {}
+    for owner, own in limits.items():
+        merged[owner] = {name: limit for name, limit in own.items() if name != "PCPU"}
+        if own.keys() & {"cores", "PCPU"}:
+            parts = [own.get(name, defaults[name]) for name in ("cores", "PCPU")]
+            merged[owner]["cores"] = UNLIMITED if UNLIMITED in parts else min(sum(parts), _LARGEST_LIMIT)
+    return merged

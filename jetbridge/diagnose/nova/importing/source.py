@@ -19,7 +19,7 @@ from jetbridge.diagnose.nova.importing.items import Item
 from jetbridge.diagnose.nova.importing.quotas import read_quotas
 from jetbridge.errors import PciInvalidAlias, ServiceUnavailable
 from jetbridge.findings import WARNING
-from jetbridge.model.import_rules import import_rules
+from jetbridge.model.import_rules import import_alias, import_rules
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.request import Alias
 from jetbridge.reasons import counted
@@ -113,5 +113,14 @@ def _rules_of(conf: NovaConf) -> ImportRules:
     aliases: dict[str, Alias] = {}
     for alternatives in lines.values():
         with suppress(PciInvalidAlias):
-            aliases.update(parse_aliases(alternatives, pci_in_placement=settings.pci_in_placement))
+            aliases.update(parse_aliases(_distinct(alternatives), pci_in_placement=settings.pci_in_placement))
     return import_rules(aliases, enabled_names(settings), pci_in_placement=settings.pci_in_placement)
+
+
+def _distinct(lines: list[str]) -> list[str]:
+    """Drop repeated lines. The file of each of Nova's services has the alias, and no service reads another's."""
+    by_meaning = {}
+    for line in lines:
+        (alias,) = parse_aliases([line], pci_in_placement=True).values()
+        by_meaning[meaning.described(import_alias(alias))] = line
+    return list(by_meaning.values())
