@@ -15,7 +15,7 @@ from jetbridge.virt.device_metadata import device_metadata
 from jetbridge.virt.guest import GuestOptions, MdevHostdev, build_domain
 from jetbridge.virt.guest.layout import layout_of
 from jetbridge.virt.guest.pcie_ports import SPARE_PORTS, free_ports, is_pcie, with_spare_ports
-from jetbridge.virt.guest.regenerate import keep_layout, keep_moved_layout, with_released_devices
+from jetbridge.virt.guest.regenerate import keep_layout, keep_moved_layout, with_offered_machine, with_released_devices
 from jetbridge.virt.guest.spec import CpuTopology, Iommu, Tpm
 from jetbridge.virt.guest.vacate import vacated
 from jetbridge.virt.host_traits import host_traits
@@ -101,6 +101,15 @@ def test_every_accepted_combination_is_defined_and_regenerated_in_place(libvirt,
         except HypervisorError as error:
             refusals[error.message] = written
     assert refusals == {}
+
+
+@pytest.mark.parametrize(("foreign", "own"), [("pc-i440fx-rhel7.6.0", "pc-i440fx-"), ("pc-q35-rhel9.4.0", "pc-q35-")])
+def test_another_distributions_machine_type_is_replaced_by_one_that_libvirt_defines(libvirt, foreign, own):
+    xml = build_domain(guest_of({"hw:machine_type": foreign}, options=EMULATED))
+    with pytest.raises(HypervisorError, match="machine type"):
+        libvirt.define_domain(xml)
+    libvirt.define_domain(with_offered_machine(xml, machine_types(libvirt.capabilities(), "x86_64")))
+    assert etree.fromstring(libvirt.domain_xml(PLAIN.name)).find("os/type").get("machine").startswith(own)
 
 
 @pytest.mark.parametrize(("alias", "version"), [("q35", "pc-q35-6.2"), ("pc", "pc-i440fx-6.2")])

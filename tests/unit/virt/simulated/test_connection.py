@@ -18,7 +18,7 @@ from jetbridge.virt.guest import hostdevs_of, uses_nvram
 from jetbridge.virt.nodedev import parse_node_device
 from jetbridge.virt.simulated import SimulatedConnection, SimulatedHostFiles
 from jetbridge.virt.simulated.state import MAX_BYTES
-from jetbridge.virt.xml import parse_xml
+from jetbridge.virt.xml import Element, parse_xml
 from tests.unit.virt.fleets import LAB, domain, host, hostdev, open_simulated_host
 
 A, B = "instance-00000001", "instance-00000002"
@@ -57,13 +57,27 @@ def test_the_simulator_implements_the_connection_interface(tmp_path: Path) -> No
     assert "<domainCapabilities>" in (connection.domain_capabilities() or "")
 
 
+def elements(root: Element) -> list[object]:
+    return [(each.tag, dict(each.items()), (each.text or "").strip()) for each in root.iter()]
+
+
+def without_guest_address(xml: str) -> list[object]:
+    """Return the elements of a definition, except the address that its only hostdev must have got."""
+    root = parse_xml(xml)
+    (device,) = root.findall("devices/hostdev")
+    (address,) = device.findall("address[@type='pci']")
+    device.remove(address)
+    return elements(root)
+
+
 def test_domain_lifecycle(tmp_path: Path) -> None:
     connection, _ = open_simulated_host(tmp_path, T4S)
     events: list[HypervisorEvent] = []
     connection.subscribe(events.append)
     connection.define_domain(domain(A, GPU))
     assert connection.domains() == [DomainInfo(A, "00000000-0000-0000-0000-000000000001", "shutoff")]
-    assert connection.domain_xml(A) == domain(A, GPU)
+    defined = connection.domain_xml(A)
+    assert without_guest_address(defined) == elements(parse_xml(domain(A, GPU)))
     connection.start_domain(A)
     assert connection.domains()[0].state == "running"
     device = parse_xml(connection.domain_xml(A)).find("devices/hostdev")
@@ -74,7 +88,7 @@ def test_domain_lifecycle(tmp_path: Path) -> None:
     connection.reboot_domain(A)
     connection.shutdown_domain(A)
     assert connection.domains()[0].state == "shutoff"
-    assert connection.domain_xml(A) == domain(A, GPU)
+    assert connection.domain_xml(A) == defined
     connection.undefine_domain(A)
     assert connection.domains() == []
     assert events == [HypervisorEvent("domain-started", A), HypervisorEvent("domain-stopped", A)]
@@ -386,7 +400,7 @@ def test_names_and_uuids_are_unique(tmp_path: Path) -> None:
     connection, _ = open_simulated_host(tmp_path, T4S)
     connection.define_domain(domain(A))
     connection.define_domain(domain(A, GPU))  # the same domain again
-    assert connection.domain_xml(A) == domain(A, GPU)
+    assert without_guest_address(connection.domain_xml(A)) == elements(parse_xml(domain(A, GPU)))
     with pytest.raises(HypervisorError, match="already exists with uuid 00000000-0000-0000-0000-000000000001"):
         connection.define_domain(domain(A, uuid="00000000-0000-0000-0000-00000000000f"))
     with pytest.raises(HypervisorError, match="is already defined with uuid 00000000-0000-0000-0000-000000000001"):
