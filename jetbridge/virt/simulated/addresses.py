@@ -23,16 +23,21 @@ def with_addresses(xml: str) -> str:
     unplaced = [each for path in _ON_PCI for each in root.findall(f"devices/{path}") if each.find("address") is None]
     if not unplaced:
         return xml
-    taken = {slot for each in root.findall("devices/*") if (slot := slot_of(each))}
-    ports = ((bus, 0) for bus in count(1) if (bus, 0) not in taken and _is_port(root, bus))
-    root_slots = ((0, slot) for slot in count(_FIRST_SLOT) if (0, slot) not in taken)
     for device in unplaced:
-        is_conventional = any(model.get("type") in _CONVENTIONAL_NICS for model in device.findall("model"))
-        bus, slot = next(ports if is_pcie(root) and not is_conventional else root_slots)
+        bus, slot = _free_slot(root, device)
         place = {"domain": "0x0000", "bus": f"0x{bus:02x}", "slot": f"0x{slot:02x}", "function": "0x0"}
         etree.SubElement(device, "address", {"type": "pci", **place})
         etree.indent(device, level=2)  # one element per line, as libvirt writes it
     return etree.tostring(root, encoding="unicode")
+
+
+def _free_slot(root: Element, device: Element) -> tuple[int, int]:
+    """Return a bus and a slot: a port of its own for PCI Express, and otherwise a slot of the root bus."""
+    taken = set(map(slot_of, root.findall("devices/*")))
+    is_conventional = any(model.get("type") in _CONVENTIONAL_NICS for model in device.findall("model"))
+    if is_pcie(root) and not is_conventional:
+        return next((bus, 0) for bus in count(1) if (bus, 0) not in taken and _is_port(root, bus))
+    return next((0, slot) for slot in count(_FIRST_SLOT) if (0, slot) not in taken)
 
 
 def _is_port(root: Element, bus: int) -> bool:
