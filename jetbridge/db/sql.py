@@ -1,6 +1,7 @@
 """Runs the read-only queries of ``jetbridge sql``.
 
 The prefixes ``nova.`` and ``nova_api.`` are removed, so that queries written for Nova run on Jetbridge's database.
+For the same reason, the MySQL client's ``\\G`` and ``\\g`` end a statement, as a semicolon does.
 """
 
 from __future__ import annotations
@@ -32,9 +33,9 @@ _TOKEN = re.compile(
       (?P<literal> '(?:[^']|'')*' )
     | (?P<quoted>  "(?:[^"]|"")*" | `(?:[^`]|``)*` )
     | (?P<comment> --[^\n]* | /\*.*?\*/ )
-    | (?P<end>     ; )
+    | (?P<end>     ; | \\[gG] )
     | (?P<open>    ['"`] | /\* )
-    | (?P<code>    (?:(?!--|/\*)[^'"`;])+ )
+    | (?P<code>    (?:(?!--|/\*|\\[gG])[^'"`;])+ )
     """,
     re.VERBOSE | re.DOTALL,
 )
@@ -68,7 +69,7 @@ def run_query(url: str, query: str) -> QueryResult:
 
 
 def prepared(query: str) -> str:
-    """Validate a query, and strip its final semicolon and table prefixes. Raises ``InvalidQuery``."""
+    """Validate a query, and strip its terminator and table prefixes. Raises ``InvalidQuery``."""
     tokens = list(_tokenize(query))
     code = [token for token in tokens if token.kind != "comment" and token.text.strip()]
     while code and code[-1].kind == "end":
@@ -89,6 +90,11 @@ def prepared(query: str) -> str:
     if any(token.kind == "comment" and re.match(r"/\*M?!", token.text) for token in tokens):
         raise InvalidQuery(reason="MariaDB executes comments like /*! */; remove them")
     return _without_prefixes([token for token in tokens if token.kind != "end"])
+
+
+def asks_for_vertical(query: str) -> bool:
+    """Return whether the query ends with the terminator that prints one column on each line."""
+    return _Token("end", r"\G") in _tokenize(query)
 
 
 def _tokenize(query: str) -> Iterator[_Token]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
+from collections.abc import Sequence
 from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
@@ -25,25 +26,44 @@ def sql(
     database: DatabaseUrl = None,
     state_dir: StateDir = None,
 ) -> None:
-    """Run one read-only SQL query on the database.
+    r"""Run one read-only SQL query on the database.
 
     Tables and columns have Nova's names, and the prefixes [bold]nova.[/bold] and
     [bold]nova_api.[/bold] are accepted.
+
+    As in MySQL, a query can end with `;` or `\g`, or with `\G` to print one
+    column on each line. With --json, all three give the same JSON.
 
     [bold]Examples[/bold]
 
       jetbridge sql "SELECT address, status, dev_type, vendor_id, product_id FROM nova.pci_devices WHERE deleted=0"
 
-      jetbridge sql "SELECT spec FROM nova_api.request_specs WHERE instance_uuid='$UUID'"
+      jetbridge sql "SELECT spec FROM nova_api.request_specs WHERE instance_uuid='$UUID'\G"
     """
     from jetbridge.cli.shared.output import print_json, print_table
-    from jetbridge.db.sql import run_query
+    from jetbridge.db.sql import asks_for_vertical, run_query
 
     result = run_query(_existing_url(config_file, database, state_dir), query)
     if as_json:
         print_json([dict(zip(result.columns, map(_plain, row), strict=True)) for row in result.rows])
-        return
-    print_table(result.columns, result.rows, empty="no rows")
+    elif result.rows and asks_for_vertical(query):
+        _print_vertically(result.columns, result.rows)
+    else:
+        print_table(result.columns, result.rows, empty="no rows")
+
+
+def _print_vertically(columns: Sequence[str], rows: Sequence[Sequence[object]]) -> None:
+    """Print rows in the vertical layout of the MySQL client."""
+    from jetbridge.cli.shared.output import cell
+
+    names = [cell(column) for column in columns]
+    width = max(map(len, names), default=0)
+    stars = "*" * 27
+    for number, row in enumerate(rows, start=1):
+        print(f"{stars} {number}. row {stars}")
+        for name, value in zip(names, row, strict=True):
+            text = "NULL" if value is None else cell(value)
+            print(f"{name:>{width}}: {text}")
 
 
 def _existing_url(config_file: ConfigFile, database: str | None, state_dir: Path | None) -> str:

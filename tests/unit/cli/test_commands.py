@@ -153,6 +153,29 @@ def test_database_is_made_then_queried_and_never_changed(state: Path, capsys: py
         assert capsys.readouterr().err.startswith("error: ")
 
 
+def test_a_query_with_mysqls_vertical_terminator_prints_a_column_on_each_line(
+    state: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert run(["db", "upgrade"]) == 0
+    capsys.readouterr()
+    query = r"SELECT 1 AS id, 'a\G' AS address UNION ALL SELECT 2, NULL"
+    assert run(["sql", query + r"\G"]) == 0
+    assert capsys.readouterr().out.splitlines() == [
+        "*************************** 1. row ***************************",
+        "     id: 1",
+        r"address: a\G",
+        "*************************** 2. row ***************************",
+        "     id: 2",
+        "address: NULL",
+    ]
+    assert run(["sql", query + r"\g"]) == 0
+    assert capsys.readouterr().out.splitlines() == ["id  address", r"1   a\G", "2   -"]
+    assert run(["sql", query + r"\G;", "--json"]) == 0
+    assert json.loads(capsys.readouterr().out) == [{"id": 1, "address": r"a\G"}, {"id": 2, "address": None}]
+    assert run(["sql", r"SELECT address FROM pci_devices\G"]) == 0
+    assert capsys.readouterr() == ("", "no rows\n")
+
+
 def test_templates_are_listed(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["fleet", "templates", "--json"]) == 0
     found = {template["name"]: template for template in json.loads(capsys.readouterr().out)}

@@ -8,7 +8,7 @@ import pytest
 
 from jetbridge.db import flavors
 from jetbridge.db.engine import Database
-from jetbridge.db.sql import prepared, run_query
+from jetbridge.db.sql import asks_for_vertical, prepared, run_query
 from jetbridge.errors import DatabaseUnusable, InvalidQuery
 from jetbridge.model.flavor import Flavor
 from tests.schema import new_database
@@ -56,6 +56,9 @@ def test_prefixes_are_dropped_outside_literals(query: str, run: str) -> None:
         ("ATTACH 'x' AS nova", "begins with 'ATTACH'"),
         ("SELECT 1; DROP TABLE flavors", "more than one statement"),
         ("SELECT 1;; SELECT 2", "more than one statement"),
+        (r"SELECT 1\G DROP TABLE flavors", "more than one statement"),
+        (r"SELECT 1\gSELECT 2\g", "more than one statement"),
+        (r"\G", "empty"),
         ("SELECT 'open", "' at character 8 is never closed"),
         ('SELECT "open', "never closed"),
         ("SELECT 1 /* open", "never closed"),
@@ -65,6 +68,25 @@ def test_prefixes_are_dropped_outside_literals(query: str, run: str) -> None:
 def test_anything_but_one_reading_statement_is_refused(query: str, message: str) -> None:
     with pytest.raises(InvalidQuery, match=message):
         prepared(query)
+
+
+@pytest.mark.parametrize(
+    ("query", "run", "vertical"),
+    [
+        (r"SELECT 1\G", "SELECT 1", True),
+        (r"SELECT * FROM nova.flavors \G;", "SELECT * FROM flavors", True),
+        (r"SELECT 'a';\G -- why", "SELECT 'a' -- why", True),
+        (r"SELECT 1\g", "SELECT 1", False),
+        (r"SELECT 1\g;", "SELECT 1", False),
+        (r"SELECT 'a\G'", r"SELECT 'a\G'", False),
+        (r'SELECT 1 AS "\G", 2 AS `\g`', r'SELECT 1 AS "\G", 2 AS `\g`', False),
+        (r"SELECT 1 -- \G", r"SELECT 1 -- \G", False),
+        (r"SELECT \N", r"SELECT \N", False),
+    ],
+)
+def test_mysqls_terminators_end_a_statement_outside_literals(query: str, run: str, vertical: bool) -> None:
+    assert prepared(query) == run
+    assert asks_for_vertical(query) is vertical
 
 
 def test_columns_and_rows(url: str) -> None:
