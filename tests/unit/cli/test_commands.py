@@ -61,7 +61,8 @@ def test_every_command_has_plain_and_complete_help(
     parameters = shown[shown.index("╭") :]
     assert not re.search(r"<|>=|list\[", parameters), "the help shows Python's notation"
     assert "…" not in parameters, "a column is too narrow for a flag"
-    assert "\\" not in shown, "an option's [section] is escaped twice, and disappears"
+    without_mysql_terminators = re.sub(r"\\[Gg]\b", "", shown)
+    assert "\\" not in without_mysql_terminators, "an option's [section] is escaped twice, and disappears"
     if not is_group:
         assert "Examples" in shown
         assert ("--json" in parameters) == (command not in WITHOUT_JSON)
