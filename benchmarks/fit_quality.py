@@ -18,10 +18,9 @@ from benchmarks.brute_force import Case, is_feasible, is_valid
 from benchmarks.fleets import FLAVOR, Hosts, cell, cell_for_peer
 from benchmarks.measure import report
 from benchmarks.random_hosts import draw_cases, settings_of
-from jetbridge.model.capacity import numa_limits
 from jetbridge.model.context import ADMIN_ID
+from jetbridge.model.fitting import fit_on_host
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.numa.fit import fit_server
 from jetbridge.numa.request import guest_topology
 from jetbridge.numa.topology import HostCell, HostTopology
 from jetbridge.pci.alias import parse_aliases
@@ -65,7 +64,7 @@ def host_cells(case: Case) -> tuple[HostCell, ...]:
 
 
 def jetbridge_outcome(case: Case) -> Outcome:
-    """Run the scheduler's two filters, and then the functions with which ``compute/fitting.py`` and the claim choose."""
+    """Run the scheduler's two filters, and then the functions with which the claim chooses."""
     settings = settings_of(case)
     flavor = replace(FLAVOR, **settings["flavor"])
     aliases = parse_aliases(settings["alias"])
@@ -73,11 +72,12 @@ def jetbridge_outcome(case: Case) -> Outcome:
     guest = guest_topology(flavor.vcpus, flavor.memory_mb, flavor.extra_specs, {})
     spec = RequestSpec(str(uuid.uuid4()), ADMIN_ID, flavor, None, pci_requests=requests, numa_topology=guest)
     devices = devices_of(settings["devices"], settings["device_spec"])
-    pools = pools_of(devices)
-    state = replace(ANY_HOST, numa=HostTopology(host_cells(case)), pools=pools)
+    cells = host_cells(case)
+    memory_mb = sum(each.memory_mb for each in cells)
+    state = replace(ANY_HOST, memory_mb=memory_mb, numa=HostTopology(cells), pools=pools_of(devices))
     if any(each.check(state, spec) for each in FILTERS):
         return {"passed": False, "claimed": None}
-    fitted = fit_server(state.numa, guest, pools, requests, limits=numa_limits(state, spec))
+    fitted = fit_on_host(state, spec, packing=False, providers=None, owned={})
     if isinstance(fitted, Refusal):
         return {"passed": True, "claimed": None}
     picked = pick_devices(devices, fitted.choice)
