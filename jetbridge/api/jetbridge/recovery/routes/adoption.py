@@ -14,7 +14,6 @@ from fastapi import APIRouter, Response
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import server_flavors, server_workflows
 from jetbridge.api.jetbridge.access import PREFIX, find_server
-from jetbridge.api.jetbridge.audit import AUDIT_SECONDS, HOSTS_AT_ONCE
 from jetbridge.api.jetbridge.recovery.from_disk import disk_recovery, unused_disks
 from jetbridge.api.jetbridge.recovery.rules import adoption_items, after_recovery
 from jetbridge.api.policy import needs
@@ -36,6 +35,8 @@ from jetbridge.rpc.bus import Payload
 from jetbridge.sentences import Sentence
 from jetbridge.steps import lost_cards
 from jetbridge.views.adoption import AdoptionChange, AdoptionPlan, ChangeNotKept
+
+HOSTS_AT_ONCE, HOST_SECONDS = 16, 30.0
 
 router = APIRouter(prefix=PREFIX)
 
@@ -176,7 +177,7 @@ def adopt_shelve(call: ComputeCall, server_id: str) -> Response:
 
 def _ask_host(call: Call, host: str) -> Payload:
     bus = call.services.bus
-    return bus.call(call.context, "compute", "find_changes", {}, source="api", server=host, timeout=AUDIT_SECONDS)
+    return bus.call(call.context, "compute", "find_changes", {}, source="api", server=host, timeout=HOST_SECONDS)
 
 
 def _ask_hosts(call: Call) -> tuple[dict[str, Payload], dict[str, str]]:
