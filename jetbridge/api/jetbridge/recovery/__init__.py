@@ -11,7 +11,8 @@ stages are in ``cli/machine/backups/everything.py``. It ends in the workflow ``r
     disks                     disks.py                 from_disk/unused_disks.py, disk_recovery.py
     adopt                     adoption.py              from_disk/unused_disks.py, disk_recovery.py
 
-``rules/`` decides what is refused and what is planned, without reading or writing anything.
+``rules/`` decides what is refused and what is planned, without reading or writing anything. To refuse an import, add a
+rule to ``rules/import_checks.py``, and call it from ``plan`` in ``import_plan.py``, which runs before the upload.
 The docstring of each folder lists its files.
 """
 

@@ -15,7 +15,7 @@ from jetbridge.api.compute.server_requests import CreateServer, NewServer, check
 from jetbridge.api.compute.server_shares import check_shares
 from jetbridge.api.fields import Description
 from jetbridge.api.jetbridge.diagnosis import find_flavor
-from jetbridge.api.jetbridge.recovery.rules import saved_hardware
+from jetbridge.api.jetbridge.recovery.rules import import_checks, saved_hardware
 from jetbridge.api.validation import describe_validation
 from jetbridge.db import flavors, servers, volume_lists
 from jetbridge.db.volume_lists import VolumeFilter
@@ -27,7 +27,6 @@ from jetbridge.model.firmware import IMPORTED
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.network import Network
-from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.security_group import NO_GROUP
 from jetbridge.model.share import SHARE_HINT
 from jetbridge.network.nics import ResolvedNic, choose
@@ -230,40 +229,27 @@ def _image(call: Call, server_name: str, disk: Member, properties: dict[str, str
 def _groups(
     call: Call, manifest: Manifest, options: ImportOptions, networks: Sequence[Network]
 ) -> tuple[str, ...] | None:
-    """Return the ids of the requested groups, or else of those with the exported names. Raises ``Invalid``.
-
-    Any other choice could leave the server more open than it was, so only the caller makes it.
-    """
-    wanted = list(options.security_groups) or manifest.security_groups
-    if wanted is None or not networks:
+    """Return the ids of the server's security groups, or None for the default. Raises ``Invalid``."""
+    wanted = import_checks.wanted_groups(options.security_groups, manifest.security_groups, networks)
+    if wanted is None:
         return None
     try:
-        if wanted and wanted != [NO_GROUP]:
-            return with_groups(call, tuple(map(ResolvedNic, networks)), wanted)[0].security_groups or None
-        if unfiltered := [each.name for each in networks if each.id != NETWORK_ID]:
-            raise Invalid(f"Network {unfiltered[0]} cannot cut off a server that has no security group.")
+        if wanted in ([], [NO_GROUP]):
+            import_checks.require_filtered(networks)
+            return ()
+        return with_groups(call, tuple(map(ResolvedNic, networks)), wanted)[0].security_groups or None
     except Invalid as error:
         if options.security_groups:
             raise
-        raise Invalid(
-            f"The exported server had these security groups: {some(wanted) if wanted else 'none'}. {error.message}"
-            " To choose others, import with --security-group, such as --security-group default."
-        ) from None
-    return ()
+        raise import_checks.saved_groups_refusal(wanted, error) from None
 
 
 def _networks(call: Call, manifest: Manifest, options: ImportOptions) -> list[Network]:
-    """Return the requested networks, or else those of the export that exist here."""
+    """Return the server's networks. If none of the saved ones exists here, it gets the usual one."""
     if list(options.networks) == ["none"]:
         return []
     visible = visible_networks(call.services.ports, call.context)
-    found = []
-    for key in options.networks or manifest.networks:
-        matches = [each for each in visible if key in (each.id, each.name)]
-        if len(matches) == 1:
-            found += matches
-        elif options.networks:
-            raise NotFound(f"No single network is named {key}. Give a name or id from `openstack network list`.")
+    found = import_checks.networks(options.networks, manifest.networks, visible)
     if not found and manifest.networks:
         return [nic.network for nic in choose(call.services.ports, call.context, "auto")]
     return found

@@ -17,7 +17,7 @@ from jetbridge.api.compute.server_workflows import next_spec
 from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.jetbridge.access import find_server
 from jetbridge.api.jetbridge.recovery.from_disk import guest_volumes, other_copies
-from jetbridge.api.jetbridge.recovery.rules import after_recovery, disk_checks
+from jetbridge.api.jetbridge.recovery.rules import after_recovery, disk_checks, disk_owner
 from jetbridge.api.jetbridge.recovery.rules.after_recovery import RUNNING
 from jetbridge.db import (
     adoption_goals,
@@ -35,7 +35,6 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound, ServerNotFound
 from jetbridge.image import notes
-from jetbridge.model import firmware
 from jetbridge.model.disk import DiskKind, ServerNote, UnusedDisk
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import data_only, reduced
@@ -223,23 +222,15 @@ def _server_for(call: Call, disk: UnusedDisk, named: str | None) -> tuple[Server
     """Return the server that gets the disk, and whether it has yet to be stored."""
     if named is not None:
         server = find_server(call.services, call.context, named)
-        if disk.note is not None and disk.note.project_id != server.project_id:
-            raise Conflict(
-                f"Disk {disk.id} belongs to project {disk.note.project_id}. Give a server of that project with"
-                " --server."
-            )
+        disk_owner.require_same_project(disk, server)
         return server, False
-    problem = "does not say which server it belongs to"
+    recorded = None
     with suppress(ServerNotFound), call.services.database.read() as conn:
-        server = servers.get(conn, str(disk.server), deleted_too=True)
-        if not server.deleted:
-            return server, False
-        disk, problem = replace(disk, note=None), "belongs to a deleted server"
-    if disk.note is None or disk.note.uuid != disk.server:
-        raise Conflict(
-            f"Disk {disk.id} {problem}. Create a server with a large enough disk, and name it with --server."
-        )
-    return _from_note(call, disk.note), True
+        recorded = servers.get(conn, str(disk.server), deleted_too=True)
+    own = disk_owner.own_server(disk, recorded)
+    if isinstance(own, ServerNote):
+        return _from_note(call, own), True
+    return own, False
 
 
 def _from_note(call: Call, note: ServerNote) -> Server:
@@ -272,26 +263,21 @@ def _from_note(call: Call, note: ServerNote) -> Server:
 
 def _spec_for(call: Call, disk: UnusedDisk, server: Server, choices: Choices, is_new: bool) -> RequestSpec:
     """Return the request for the server as it was with this disk: it may have been resized or rebuilt since."""
-    disk_spec = request_specs.from_json(disk.note.spec) if disk.note else None
-    flavor = server.flavor
-    if disk_spec is not None and disk.server == server.uuid:
-        flavor = disk_spec.flavor
+    noted = request_specs.from_json(disk.note.spec) if disk.note else None
+    flavor = disk_owner.usual_flavor(disk, noted, server)
     with call.services.database.read() as conn:
         if is_new:
             spec = RequestSpec(server.uuid, server.project_id, flavor, None)
         else:
             spec = request_specs.get(conn, server.uuid)
         if choices.flavor is not None:
-            flavor = _chosen_flavor(call, conn, choices.flavor, earlier=(disk_spec or spec).flavor)
+            flavor = _chosen_flavor(call, conn, choices.flavor, earlier=(noted or spec).flavor)
         host = compute_nodes.of_host(conn, choices.to_host).host if choices.to_host else None
-    if disk_spec is not None and disk_spec.flavor.grown_gb:  # a grown disk keeps its size with any flavor
-        flavor = flavor.grown_to(disk_spec.flavor.root_gb)
+    flavor = disk_owner.with_grown_disk(flavor, noted)
 
-    spec = _with_system_of(call, disk, disk_spec, spec)
-    # A recorded server keeps its shares, unless the controller wrote the note for that same server.
-    is_own_note = disk.verified and disk.server == server.uuid
-    if disk_spec is not None and (is_new or is_own_note):
-        spec = noted_changes.with_shares(spec, disk_spec)
+    spec = _with_system_of(call, disk, noted, spec)
+    if noted is not None and disk_owner.gets_noted_shares(disk, server, is_new=is_new):
+        spec = noted_changes.with_shares(spec, noted)
 
     is_unplaced = host is None and server.host is None and choices.server is None
     if is_unplaced and _must_stay(call, disk, spec):
@@ -316,21 +302,10 @@ def _fitting(call: Call, disk: UnusedDisk, server: Server, spec: RequestSpec, *,
     return replace(data_only(spec), force_host=disk.host) if may_not_fit else spec
 
 
-def _with_system_of(call: Call, disk: UnusedDisk, disk_spec: RequestSpec | None, spec: RequestSpec) -> RequestSpec:
-    """Give the request the image, the CDs and the firmware that the system on the disk ran with."""
-    ran_with = None
-    if disk_spec is not None:
-        spec = replace(spec, image_ref=disk_spec.image_ref, image_properties=disk_spec.image_properties)
-        spec = replace(spec, cds=after_recovery.trusted_cds(disk, disk_spec))
-        ran_with = firmware.recorded(disk_spec.image_properties)
-    # The root disk can be read only over its own base, whatever the note or the database says.
-    if disk.base is not None and disk.base != spec.image_ref:
-        spec = replace(spec, image_ref=disk.base)
-        if base := _image(call, disk.base):
-            spec = replace(spec, image_properties=base.properties)
-    if ran_with:  # last, because the base's properties may have replaced it
-        spec = firmware.with_firmware(spec, ran_with)
-    return replace(spec, prefers_uefi=False)  # the firmware of an installed system is not chosen again
+def _with_system_of(call: Call, disk: UnusedDisk, noted: RequestSpec | None, spec: RequestSpec) -> RequestSpec:
+    base_id = disk_owner.other_base(disk, noted, spec)
+    base = None if base_id is None else _image(call, base_id)
+    return disk_owner.with_system_of(disk, noted, spec, base)
 
 
 def _returns_released(

@@ -23,15 +23,16 @@ from jetbridge.api.call import STREAM, Call, ComputeCall
 from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.exports import EXPORT, TAR, Download, attached_volumes, connect
+from jetbridge.api.jetbridge.recovery.rules import save_checks
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns, returns_file
 from jetbridge.db import shelved_firmware, volumes
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import Conflict, NotFound
 from jetbridge.formats import archive
-from jetbridge.model.backup import has_data, has_local_disks
+from jetbridge.model.backup import has_data
 from jetbridge.model.local_volume import LocalVolume
-from jetbridge.model.server import PowerState, Server
+from jetbridge.model.server import Server
 from jetbridge.rpc.bus import Payload
 from jetbridge.steps import admission, export_manifest
 from jetbridge.views.archives import ArchiveFingerprint
@@ -91,19 +92,10 @@ def fingerprint_of_volume(volume_id: str, call: ComputeCall) -> ArchiveFingerpri
 def _admitted(call: Call, key: str, with_volumes: bool) -> Server:
     server = find_server(call.services, call.context, key)
     call.require_owner(server.project_id, server.user_id)
-    if not has_local_disks(server):
-        raise Conflict(f"Server {server.uuid} is not built, is being deleted, or has no root disk outside Cinder.")
-    if server.flavor.volume_backed and not with_volumes:
-        raise Conflict(f"The root disk of server {server.uuid} is a volume. Export it with --volumes.")
+    save_checks.require_root_disk(server, with_volumes=with_volumes)
     with call.services.database.read() as conn:
         facts = admission.load(conn, server, call.services.settings.service_down_time)
-    if not facts.host_is_up:
-        raise Conflict(f"The host with the disk of server {server.uuid} is down. Retry when it is back.")
-    if facts.needs_quiesce and server.host and server.power_state in (PowerState.RUNNING, PowerState.PAUSED):
-        raise Conflict(
-            f"The image of server {server.uuid} has os_require_quiesce, and Jetbridge cannot freeze a running guest's"
-            " file systems. It can be saved only while it is stopped."
-        )
+    save_checks.require_readable(facts)
     return server
 
 

@@ -24,14 +24,14 @@ from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.jetbridge.recovery.from_archive import import_plan, server_copy, single_volume
 from jetbridge.api.jetbridge.recovery.from_archive.import_plan import ImportOptions, ImportPlan
 from jetbridge.api.jetbridge.recovery.from_archive.upload import ImageUpload, in_thread
+from jetbridge.api.jetbridge.recovery.rules import import_checks
 from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import shelved_firmware
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Conflict, Invalid
-from jetbridge.findings import ERROR
+from jetbridge.errors import Invalid
 from jetbridge.formats import archive
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
@@ -123,7 +123,7 @@ def _import(
     if copy is not None:
         plan = copy.plan
     else:
-        _require_capacity(call, plan)
+        import_checks.require_capacity(plan.flavor, try_schedule(call, plan.flavor, None, 1, None)["findings"])
         plan.require_image_space(call)
     volume_names = [each.volume.name for each in plan.manifest.files if each.volume]
     warnings = [*plan.warnings, *import_plan.name_clashes(call, plan.body.server.name, volume_names)]
@@ -162,16 +162,6 @@ def _require_room_for_volumes(call: Call, plan: ImportPlan) -> None:
         own_disks_gb = plan.flavor.ephemeral_gb + (0 if plan.manifest.boot_volume else plan.flavor.root_gb)
         check = partial(volume_hosts.require_one_with_room, volumes_gb=sum(volumes), own_disks_gb=own_disks_gb)
         gate.check(call.services.database, call.services.bus, call.context, "volume-create", check)
-
-
-def _require_capacity(call: Call, plan: ImportPlan) -> None:
-    """Refuse before the upload if the server's build would neither fit now nor wait."""
-    for finding in try_schedule(call, plan.flavor, None, 1, None)["findings"]:
-        if finding["severity"] == ERROR and (finding["code"] == "request.quota" or not wait_seconds(plan.flavor)):
-            raise Conflict(
-                f"A server of flavor {plan.flavor.name} does not fit now: {finding['cause']}. Retry later, or choose"
-                " another flavor with --flavor and resize the server afterwards."
-            )
 
 
 def _receive(call: Call, plan: ImportPlan, reader: archive.Reader) -> Server:
