@@ -46,3 +46,5 @@ def test_a_server_has_the_state_that_the_list_shows(site):
     reports(Guest(site.cloud, train), "boot=done gpu-driver=done")
     assert site.type("list", user="bo").out.splitlines()[1].split()[:2] == ["train", "ready"]
     assert f"ready, holds 1 GPU  {train}" in site.user("show", "bo").out
+    assert f"ready, holds 1 GPU  {train}" in site.user("set", "bo", "--project", "vision").err
+    assert f"ready, holds 1 GPU  {train}" in site.user("remove", "bo").err

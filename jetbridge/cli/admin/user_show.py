@@ -65,13 +65,15 @@ def _listed_states(state_dir: Path | None) -> dict[str, str]:
     return {}
 
 
-def report_left_behind(resources: Callable[[str], UserResources], name: str) -> None:
+def report_left_behind(resources: Callable[[str], UserResources], name: str, state_dir: Path | None) -> None:
     """List on stderr what a change of a user has left behind. The change has succeeded, so this never fails."""
     try:
         owned = resources(name)
     except (CliError, JetbridgeError):  # no database, an older service, or callers who have ended their own access
         return
-    if rows := [list(map(cell, row)) for each, row in _rows(owned, {}) if each["left_behind"]]:
+    leaves_servers = any(each["left_behind"] for each in owned["servers"])
+    listed = _listed_states(state_dir) if leaves_servers else {}
+    if rows := [list(map(cell, row)) for each, row in _rows(owned, listed) if each["left_behind"]]:
         note(cell(f"{name} leaves this behind:"))
         sys.stderr.write(plain_table(_COLUMNS, rows))
         _note_next_command(owned)

@@ -169,7 +169,7 @@ def set_access(
             print_json(changed)
         else:
             typer.echo(f"{name} is in project {changed['project']} as {', '.join(changed['roles'])}")
-        user_show.report_left_behind(users.resources, name)
+        user_show.report_left_behind(users.resources, name, state_dir)
 
 
 @user.command()
@@ -251,7 +251,7 @@ def remove(
             print_json({"removed": name})
         else:
             typer.echo(f"removed {name}; the user's servers, volumes, images and key pairs are kept")
-        user_show.report_left_behind(users.resources, name)
+        user_show.report_left_behind(users.resources, name, state_dir)
     user_show.note_secrets(name)
 
 
