@@ -1,10 +1,14 @@
 """The client and the commands take the states of a newer service, which a proxy puts into the responses."""
 
 import json
+import re
+import tarfile
 from contextlib import closing
 
 import pytest
 
+from jetbridge.cli.admin.devices import cleaning_note
+from jetbridge.cli.main import run
 from jetbridge.client.api import Client
 from jetbridge.client.errors import ClientError
 from tests.system.cloud import running
@@ -86,3 +90,27 @@ def test_the_client_returns_the_state_and_its_waits_end(site, proxy):
             client.servers.wait(server["id"], timeout=20)
         proxy.rewrite = with_new_state("state")
         assert client.servers.wait(server["id"], ready=True, timeout=20)["readiness"]["state"] == NEW
+
+
+def test_an_export_is_downloaded_once_it_no_longer_prepares(site, proxy, tmp_path):
+    later_requests = []
+
+    def rewrite(path, content):
+        """Replace only the first ``ready``, so that a command which waits for that state fails instead of hanging."""
+        if later_requests or (re.search(r"/exports/\d+$", path) and b'"ready"' in content):
+            later_requests.append(path)
+        return with_new_state("state")(path, content) if len(later_requests) == 1 else content
+
+    proxy.rewrite = rewrite
+    site.type("export", "train", tmp_path / "train.tar", "--url", proxy.url)
+    assert later_requests[1].endswith("/file")
+    assert tarfile.is_tarfile(tmp_path / "train.tar")
+
+
+def test_a_cleaning_is_called_neither_done_nor_failed(site, proxy):
+    site.type("stop", "train")
+    (device, *_) = site.ok("GET", "/jetbridge/v1/devices")["devices"]
+    assert cleaning_note({**device, "used": True, "cleaning": {"state": NEW}}) == f"its cleaning is {NEW}"
+    options = "--url", proxy.url, "--user", "admin", "--password", "secret"
+    assert run(["devices", "clean", device["host"], device["address"], "--by-hand", *options]) == 0
+    assert f"the cleaning is {NEW}" in site.capsys.readouterr().out

@@ -68,6 +68,21 @@ def test_what_has_its_data_is_never_restored_and_keeps_its_volumes():
     assert "without volume v, which server a has" in result.remarks[0].text
 
 
+def test_a_state_of_a_newer_service_lets_no_restore_replace_the_data():
+    view = {
+        "id": "v",
+        "kind": "volume",
+        "name": "v",
+        "created_at": None,
+        "size_gb": 1,
+        "server_id": None,
+        "boots": False,
+    }
+    snapshots = [saved("v", 0, kind="volume")]
+    assert sources(planned(snapshots, [Record.of({**view, "state": "missing"})])) == {"v": "v@0"}
+    assert sources(planned(snapshots, [Record.of({**view, "state": "archived"})])) == {}
+
+
 def test_a_shelved_disk_that_has_survived_stays_and_the_later_backup_is_named():
     result = planned([saved("a", 0), saved("a", 1)], [server("a", "intact", is_shelved=True, shelved_image="i")])
     assert (result.items, left_behind(result)) == ([], {"a": "a@1"})
