@@ -69,8 +69,23 @@ def test_mypy_refuses_each_misspelt_state(tmp_path):
     assert refused == misspelt, output
 
 
-def is_state(node):
+def is_state(node, variables=()):
+    if isinstance(node, ast.Name):
+        return node.id in variables
     return isinstance(node, ast.Subscript) and getattr(node.slice, "value", None) in STATE_FIELDS
+
+
+def state_variables(tree):
+    """Return the names to which a view's state is assigned."""
+    names = set()
+    for node in ast.walk(tree):
+        match node:
+            case (
+                ast.Assign(targets=[ast.Name(id=name)], value=value)
+                | ast.NamedExpr(target=ast.Name(id=name), value=value)
+            ) if is_state(value):
+                names.add(name)
+    return names
 
 
 def typed_groups(tree):
@@ -81,14 +96,18 @@ def typed_groups(tree):
 
 def unchecked_lines(tree, typed):
     """Yield the lines that look a state up among strings which mypy does not check."""
+    variables = state_variables(tree)
     for node in ast.walk(tree):
         match node:
-            case ast.Match(subject=state) if is_state(state):
+            case ast.Match(subject=state) if is_state(state, variables):
+                yield node.lineno
+            case ast.Compare(left=ast.Tuple(elts=parts)) if any(is_state(each, variables) for each in parts):
                 yield node.lineno
             case (
                 ast.Compare(left=state, ops=[ast.In() | ast.NotIn()], comparators=[group])
                 | ast.Call(func=ast.Attribute(value=group, attr="get"), args=[state, *_])
-            ) if is_state(state) and ast.unparse(group) not in typed:
+                | ast.Subscript(value=group, slice=state)
+            ) if is_state(state, variables) and ast.unparse(group) not in typed:
                 yield node.lineno
 
 
@@ -98,6 +117,9 @@ def unchecked_lines(tree, typed):
         ('server["vm_state"] in ("stopped", "eror")', [1]),
         ('OFF = ("stopped", "eror")\nserver["vm_state"] not in OFF', [2]),
         ('WORDS: dict[str, str] = {"eror": "failed"}\nWORDS.get(server["vm_state"])', [2]),
+        ('state = server["vm_state"]\nstate in {"stopped", "eror"}', [2]),
+        ('{"eror": "failed"}[server["vm_state"]]', [1]),
+        ('(server["id"], server["vm_state"]) == ("a", "eror")', [1]),
         ('match job["state"]:\n    case "faild": pass', [1]),
         ('OFF: tuple[VmStateName, ...] = ("stopped",)\nserver["vm_state"] in OFF', []),
     ],
