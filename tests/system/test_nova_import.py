@@ -199,6 +199,15 @@ def test_an_alias_may_be_in_the_files_of_several_services(teams, nova, imported,
 
 PINNED = {"hw:cpu_policy": "dedicated"}
 WORKAROUND = "[workarounds]\nunified_limits_count_pcpu_as_vcpu = true"
+IGNORE = "[quota]\nunified_limits_resource_strategy = ignore\n"
+LISTED = "[quota]\nunified_limits_resource_list = servers, class:PCPU\n"
+
+
+def unified_quotas(nova, defaults, own, specs, conf=""):
+    nova.flavor("any", specs)
+    with unified_limits(defaults, own) as options:
+        nova.conf.write_text(options + conf)
+        return read_quotas(NovaConf([nova.conf]), NovaDatabase(f"sqlite:///{nova.database}", cells_needed=False))
 
 
 @pytest.mark.parametrize(
@@ -214,15 +223,29 @@ WORKAROUND = "[workarounds]\nunified_limits_count_pcpu_as_vcpu = true"
         ({"VCPU": 20}, {}, PINNED, "", (-1, None)),
         ({"VCPU": 20}, {}, PINNED, WORKAROUND, (20, None)),
         ({"VCPU": 20}, {}, {"resources:PCPU": "2"}, WORKAROUND, (-1, None)),
+        ({"VCPU": 20}, {"VCPU": 40}, PINNED, IGNORE, (20, 40)),
+        ({"VCPU": 20}, {}, PINNED, LISTED, (20, None)),
+        ({"VCPU": 20}, {}, PINNED, IGNORE + LISTED, (-1, None)),
+        ({"PCPU": 8}, {}, PINNED, IGNORE, (8, None)),
     ],
 )
 def test_cores_admits_the_shared_and_the_dedicated_cpus_of_unified_limits(nova, defaults, own, specs, conf, cores):
-    nova.flavor("any", specs)
-    with unified_limits(defaults, own) as options:
-        nova.conf.write_text(options + conf)
-        items = read_quotas(NovaConf([nova.conf]), NovaDatabase(f"sqlite:///{nova.database}", cells_needed=False))
-    found = {item.name: item.fields["limits"] for item in items}
+    found = {item.name: item.fields["limits"] for item in unified_quotas(nova, defaults, own, specs, conf)}
     assert (found["default"], found.get("project p")) == tuple(each and {"cores": each} for each in cores)
+
+
+@pytest.mark.parametrize(
+    ("defaults", "own", "specs", "lost"),
+    [
+        ({"VCPU": 20}, {"VCPU": 40}, PINNED, {"default": "class:VCPU=20", "project p": "class:VCPU=40"}),
+        ({"VCPU": 20, "PCPU": 8}, {"PCPU": -1}, PINNED, {"project p": "class:VCPU=20"}),
+        ({"PCPU": 0}, {}, {}, {"default": "class:PCPU=0"}),
+        ({"VCPU": -1}, {"VCPU": 40}, {}, {}),
+    ],
+)
+def test_a_warning_names_each_cpu_limit_that_unlimited_cores_lifts(nova, defaults, own, specs, lost):
+    items = unified_quotas(nova, defaults, own, specs)
+    assert {item.name: text.split()[0] for item in items for text in item.warnings if "is lost" in text} == lost
 
 
 def test_a_refused_object_leaves_nothing_and_stops_no_other(teams, nova, imported):

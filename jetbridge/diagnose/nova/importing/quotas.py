@@ -29,17 +29,20 @@ _UNIFIED_NAMES = {
 
 Limits = dict[tuple[str | None, str | None], dict[str, int]]
 """By project and user. The defaults have neither."""
+Warnings = dict[tuple[str | None, str | None], list[str]]
 _DEFAULT = (None, None)
+_CPU_CLASSES = {"cores": "class:VCPU", "PCPU": "class:PCPU"}
 _LARGEST_LIMIT = 2**31 - 1
 
 
 def read_quotas(conf: NovaConf, database: NovaDatabase) -> list[Item]:
     driver = conf.get("quota", "driver") or "nova.quota.DbQuotaDriver"
+    own_warnings: Warnings = {}
     if driver == "nova.quota.DbQuotaDriver":
         limits, warnings = _from_database(conf, database)
     elif driver == "nova.quota.UnifiedLimitsDriver":
         limits, warnings = _from_keystone(conf)
-        limits = _with_dedicated_cpus(limits, _counts_pcpu(conf, database))
+        limits, own_warnings = _with_dedicated_cpus(limits, conf, database)
     elif driver == "nova.quota.NoopQuotaDriver":
         limits, warnings = {_DEFAULT: {}}, [f"no limit is copied, because {driver} enforces none"]
     else:
@@ -48,7 +51,8 @@ def read_quotas(conf: NovaConf, database: NovaDatabase) -> list[Item]:
     for (project, user), values in limits.items():
         name = f"user {user} in project {project}" if user else f"project {project}" if project else "default"
         fields = {"project_id": project, "user_id": user, "limits": values}
-        items.append(Item("quota", name, fields, warnings=[] if project else warnings))
+        general = [] if project else warnings
+        items.append(Item("quota", name, fields, warnings=general + own_warnings.get((project, user), [])))
     return items
 
 
@@ -91,7 +95,7 @@ def _from_keystone(conf: NovaConf) -> tuple[Limits, list[str]]:
                 limits[row.get("project_id"), None][resource] = row[value]
     return limits, [
         "a resource without a registered limit is unlimited here, though Nova may refuse it",
-        "cores is the sum of class:VCPU and class:PCPU, because it counts shared and dedicated CPUs alike",
+        "cores is the sum of class:VCPU and class:PCPU, and a project can use all of it for either kind of CPU",
     ]
 
 
@@ -102,16 +106,38 @@ def _counts_pcpu(conf: NovaConf, database: NovaDatabase) -> bool:
     return any(specs.get("hw:cpu_policy") in policies or specs.get("resources:PCPU", "0") != "0" for specs in all_specs)
 
 
-def _with_dedicated_cpus(limits: Limits, counts_pcpu: bool) -> Limits:
-    """Add class:PCPU to cores, so that each server that Nova admits is admitted here.
+def _unregistered_limit(conf: NovaConf, resource: str) -> int:
+    """Return the limit that Nova applies to a resource without a registered one."""
+    listed = resource in conf.get("quota", "unified_limits_resource_list").replace(",", " ").split()
+    lists_ignored = conf.get("quota", "unified_limits_resource_strategy") == "ignore"
+    is_required = not listed if lists_ignored else listed
+    return 0 if is_required else UNLIMITED
 
-    Nova does not limit a class that has no registered limit, unless it is configured to.
-    """
-    defaults = {"cores": UNLIMITED, "PCPU": UNLIMITED if counts_pcpu else 0} | limits[_DEFAULT]
+
+def _with_dedicated_cpus(limits: Limits, conf: NovaConf, database: NovaDatabase) -> tuple[Limits, Warnings]:
+    """Add class:PCPU to cores, so that each server that Nova admits is admitted here. Name each limit that this lifts."""
+    unregistered = {name: _unregistered_limit(conf, label) for name, label in _CPU_CLASSES.items()}
+    if not _counts_pcpu(conf, database):
+        unregistered["PCPU"] = 0
     merged: Limits = {}
+    warnings: Warnings = {}
     for owner, own in limits.items():
         merged[owner] = {name: limit for name, limit in own.items() if name != "PCPU"}
-        if own.keys() & {"cores", "PCPU"}:
-            parts = [own.get(name, defaults[name]) for name in ("cores", "PCPU")]
-            merged[owner]["cores"] = UNLIMITED if UNLIMITED in parts else min(sum(parts), _LARGEST_LIMIT)
-    return merged
+        if own.keys().isdisjoint(_CPU_CLASSES):
+            continue
+        registered = limits[_DEFAULT] | own
+        parts = [registered.get(name, unregistered[name]) for name in _CPU_CLASSES]
+        if UNLIMITED in parts:
+            merged[owner]["cores"] = UNLIMITED
+            warnings[owner] = _lifted_cpu_limits(registered)
+        else:
+            merged[owner]["cores"] = min(sum(parts), _LARGEST_LIMIT)
+    return merged, warnings
+
+
+def _lifted_cpu_limits(registered: dict[str, int]) -> list[str]:
+    return [
+        f"{label}={registered[name]} is lost: cores also counts {other}, which has no limit. Set cores yourself"
+        for (name, label), other in zip(_CPU_CLASSES.items(), reversed(_CPU_CLASSES.values()), strict=True)
+        if registered.get(name, UNLIMITED) != UNLIMITED
+    ]
