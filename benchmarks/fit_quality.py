@@ -36,6 +36,11 @@ NOVA_SIDE = SIDE.with_name("nova_fit.py")
 FILTERS = (PciPassthroughFilter(), NUMATopologyFilter(packing=False))
 (ANY_HOST,) = Hosts(1).kinds
 
+INTRODUCTION = """\
+Wrong decisions of Jetbridge and Nova {version}: 0 is best.
+A host is feasible if a brute-force search fits its flavor on it.
+The aliases are drawn to compete for devices, so these are not the rates of a real fleet.
+"""
 ERRORS = {
     "false_refusals": "feasible, refused by the filters",
     "failed_claims": "feasible, passed, failed in the claim",
@@ -127,9 +132,9 @@ def print_counts(title: str, counts: dict[str, Any]) -> None:
     for name, text in ERRORS.items():
         print(f"  {text:40}{counts['jetbridge'][name]:10}{counts['nova'][name]:10}")
     if counts["disagreements"]:
-        print(f"  Jetbridge and Nova disagree on {counts['disagreements']} of these hosts.", flush=True)
+        print(f"  The filters of Jetbridge and Nova disagree on {counts['disagreements']} of these hosts.", flush=True)
     else:
-        print("  Jetbridge and Nova agree on all of these hosts.", flush=True)
+        print("  The filters of Jetbridge and Nova agree on all of these hosts.", flush=True)
 
 
 def main() -> None:
@@ -142,6 +147,7 @@ def main() -> None:
     cases = [case for seed in arguments.seeds for case in draw_cases(seed, arguments.hosts)]
     with peer(NOVA_SIDE) as nova:
         version = nova.ask("ask_version")
+        print(INTRODUCTION.format(version=version))
         sides: dict[str, Callable[[Case], Outcome]] = {
             "jetbridge": jetbridge_outcome,
             "nova": partial(nova_outcome, nova),
