@@ -21,7 +21,7 @@ test-all: test test-slow
 
 .PHONY: test-changed
 # The linters, and for TEST_SECONDS the tests that are nearest to what differs from the commit BASE.
-test-changed: setup-test check
+test-changed: setup-servers check
 	@scripts/offline $(BIN)/python -m scripts.nearest_tests --base $(or $(BASE),main) --seconds $(or $(TEST_SECONDS),150)
 
 .PHONY: deb

@@ -86,7 +86,8 @@ def by_nearness(changes: Mapping[str, str], tests: Mapping[str, str]) -> list[st
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    if time.time() > float(os.environ[DEADLINE]) and item.nodeid.partition("::")[0] not in os.environ[REQUIRED].split():
+    is_required = item.nodeid.partition("::")[0] in os.environ[REQUIRED].split() and not item.get_closest_marker("slow")
+    if time.time() > float(os.environ[DEADLINE]) and not is_required:
         pytest.skip(OUT_OF_TIME)
 
 
@@ -100,7 +101,19 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
 def run_tests(required: list[str], nearest: list[str], seconds: int) -> int:
     environment = {**os.environ, DEADLINE: str(time.time() + seconds), REQUIRED: " ".join(required)}
     in_order = ["-n", "2", "--dist", "loadfile", "--no-loadscope-reorder"]
-    command = [sys.executable, "-m", "pytest", "-p", "scripts.nearest_tests", *in_order, *required, *nearest]
+    # The regression test of a fix is often slow. A near slow test finds more than a far quick one.
+    with_slow = ["--all", "--no-servers"]
+    command = [
+        sys.executable,
+        "-m",
+        "pytest",
+        "-p",
+        "scripts.nearest_tests",
+        *in_order,
+        *with_slow,
+        *required,
+        *nearest,
+    ]
     return subprocess.run(command, env=environment).returncode
 
 
@@ -127,7 +140,7 @@ def main() -> int:
     status = run_tests(required, nearest, options.seconds)
 
     farther = len(tests) - len(required) - len(nearest)
-    print(f"Left out: {farther} farther files of `make test`, all slow tests, and the other suites.")
+    print(f"Left out: {farther} farther files, the cases on database servers or RabbitMQ, and the other suites.")
     if elsewhere := [name for name in changed_tests if name not in tests]:
         print(f"Changed, but in other suites: {' '.join(elsewhere)}")
     return status

@@ -51,6 +51,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         "--all", action="store_true", help="also run slow tests and those on PostgreSQL, MariaDB or RabbitMQ"
     )
     parser.addoption("--slow", action="store_true", help="run only the tests that --all adds")
+    parser.addoption("--no-servers", action="store_true", help="leave out the tests on PostgreSQL, MariaDB or RabbitMQ")
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -63,6 +64,8 @@ def pytest_collection_finish() -> None:
 
 
 def _selected(item: pytest.Item) -> bool:
+    if item.config.getoption("--no-servers") and _needs_server(item):
+        return False
     if item.get_closest_marker("long_only"):
         return item.config.getoption("--long")
     if item.get_closest_marker("slow") or _needs_server(item):

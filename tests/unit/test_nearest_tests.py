@@ -39,7 +39,10 @@ def test_an_uncommitted_change_fails_its_test_and_the_rest_is_named(tmp_path):
     (tmp_path / "tests/unit").mkdir(parents=True)
     for name in (*WHOLE_PROJECT, "far", "farther"):
         (tmp_path / f"tests/unit/test_{name}.py").write_text("def test_it(): assert 1 + 1 == 2")
-    (tmp_path / "tests/unit/test_limit.py").write_text("from maximum import LIMIT\ndef test_it(): assert LIMIT == 1")
+    slow_test = "import pytest\nfrom maximum import LIMIT\n@pytest.mark.slow\ndef test_it(): assert LIMIT == 1"
+    (tmp_path / "tests/unit/test_limit.py").write_text(slow_test)
+    selection = "pytest_addoption, pytest_collection_modifyitems"
+    (tmp_path / "conftest.py").write_text(f"from tests.conftest import {selection}")
     (tmp_path / "maximum.py").write_text("LIMIT = 1")
     (tmp_path / ".gitignore").write_text("__pycache__\n")
     script = "git init -qb main && git add . && git -c user.name=a -c user.email=a@example.org commit -qm first"
