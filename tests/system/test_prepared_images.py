@@ -269,6 +269,14 @@ def test_a_refusal_leaves_nothing(site, options, user, answers, code, text):
     assert sorted(images(site)) == ["debian-13", "tiny"]
 
 
+def test_a_server_that_fits_nowhere_is_answered_with_the_commands_own_options(site):
+    *_, error, detail = prepare(site, "--accept-licence", "--ram", "999999", reports=(), code=1).err.splitlines()
+    assert error.startswith("error: no image was made. No host has enough memory")
+    assert error.endswith("A smaller --cpus, --ram or --disk may fit.")
+    assert "delete" not in error
+    assert detail.startswith("detail: No valid host was found")
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("reports", "text"),

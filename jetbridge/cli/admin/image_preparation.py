@@ -25,7 +25,7 @@ from jetbridge.cli.member.launch_choices import Choices
 from jetbridge.cli.shared import watch
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.output import cell, note, warn
-from jetbridge.cli.shared.sentences import refusal
+from jetbridge.cli.shared.sentences import said
 from jetbridge.client.api import Client
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.model import recipes
@@ -47,6 +47,7 @@ from jetbridge.virt.in_guest.prepare_script import prepare_script
 if TYPE_CHECKING:
     from jetbridge.views.images import ImagePublication
     from jetbridge.views.launch import ImageScript, LaunchImage
+    from jetbridge.views.servers import ServerView
 
 _END_SIGNALS = (signal.SIGTERM,) if sys.platform == "win32" else (signal.SIGTERM, signal.SIGHUP)
 _FAMILIES = ("gpu", "amd", "intel", "gpu-legacy")
@@ -219,7 +220,7 @@ class Preparation:
         watch.tell(f"Booting the server {self._id}, which has no GPU. Ctrl-C deletes it.")
         server = watch.until_settled(self._client, uuid, "Waiting for its host.")
         if server["vm_state"] == "error":
-            raise refusal(f"{server['fault']} A smaller --cpus, --ram or --disk may fit", server["sentence"])
+            raise _not_created(server)
         return uuid
 
     def _wait_for_guest(self, uuid: str) -> Progress:
@@ -329,6 +330,13 @@ def _tell_news(progress: Progress, told: set[str]) -> None:
 
 def _failed(cause: str) -> CliError:
     return CliError(f"no image was made: {cause}")
+
+
+def _not_created(server: ServerView) -> CliError:
+    """The API advises deleting the server, which this command does itself."""
+    cause = said(server["sentence"], advice=False) or "The server could not be created."
+    headline = f"no image was made. {cause} A smaller --cpus, --ram or --disk may fit."
+    return CliError(server["fault"] or "See the log of the service", headline=headline)
 
 
 def _base_image(choices: Choices, key: str | None) -> LaunchImage:
