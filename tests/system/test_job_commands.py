@@ -170,6 +170,15 @@ def test_run_asks_before_it_starts_a_job_in_a_running_server_and_a_failed_login_
     assert job(site)["state"] == "running"
 
 
+def test_the_question_of_run_names_the_end_that_the_job_will_have(site):
+    site.run(site.flavors["gpu.GPU"], "ana", name="train")
+    site.type("deadline", "train", "--for", "8h")
+    assert "it will be stopped at" in site.type("run", "train", "--", "true", answers="n\n", code=1).err
+    question = site.type("run", "train", "--for", "2h", "--", "true", answers="n\n", code=1).err
+    assert "still runs after 2h" in question
+    assert "stopped at" not in question
+
+
 def test_run_stops_a_server_without_gpus_only_for_a_job_that_is_accepted(site):
     site.run(site.flavors["gpu.GPU"], "ana", name="train")
     site.type("stop", "train")

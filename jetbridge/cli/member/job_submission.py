@@ -98,8 +98,10 @@ def _stop_and_queue(client: Client, server: ServerDetail, request: Request) -> J
 def _start_through_ssh(service: Service, client: Client, uuid: str, request: Request) -> JobDetail:
     """Log in before the job is recorded, so that a missing key or an unfit guest leaves nothing behind."""
     effect = f"Server {cell(request.name)} is running. The job starts now, and the server stops after it. {_ENDS_TOO}"
-    if deadline := own_servers.deadline_remark(client, uuid):
-        effect += f" Its turn also ends the job: {deadline[0].lower()}{deadline[1:]}"
+    if request.duration:  # it replaces the present deadline, or is refused
+        effect += f" If the job still runs after {cell(request.duration)}, the server is stopped, and keeps its disk."
+    elif deadline := own_servers.deadline_remark(client, uuid):
+        effect += f" The end of its turn also ends the job: {deadline[0].lower()}{deadline[1:]}"
     _ask(request, effect, "Start the job?")
     watch.until_reported(client, uuid)
     with GuestProgram(service, uuid, "receive-job.sh") as guest:
