@@ -1,6 +1,7 @@
 """`jetbridge run`, `logs` and `launch -- COMMAND`, with simulated guests."""
 
 import json
+import signal
 import subprocess
 import sys
 
@@ -232,6 +233,18 @@ def test_a_wait_for_a_job_whose_server_is_deleted_ends_without_an_exit_code(site
         assert "in the queue" in progress
         assert "was deleted" in waiting.stderr.read()
     assert waiting.returncode == 125
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("option", ["--wait", "--follow"])
+def test_ctrl_c_names_the_command_that_resumes_the_same_wait(site, option):
+    queue_job(site)
+    command = [sys.executable, "-m", "jetbridge.cli.main", *site.words("logs", "train", option)]
+    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as waiting:
+        waiting.stderr.readline()
+        waiting.send_signal(signal.SIGINT)
+        assert f"`jetbridge logs train {option}` waits again" in waiting.stderr.read()
+    assert job(site)["state"] == "queued"
 
 
 @pytest.mark.parametrize(

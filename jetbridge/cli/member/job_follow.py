@@ -73,7 +73,7 @@ class Follower:
 
 def follow_and_exit(service: Service, client: Client, uuid: str, key: str, job_id: str) -> None:
     follower = Follower(service, uuid, job_id)
-    job = job_result.wait_for_end(client, uuid, key, job_id, while_running=follower.read_guest)
+    job = job_result.wait_for_end(client, uuid, key, job_id, while_running=follower.read_guest, option="--follow")
     follower.print_rest(job["log"])
     job_result.tell_result(job, key)
     raise typer.Exit(job_result.exit_code(job))

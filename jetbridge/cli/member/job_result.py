@@ -108,15 +108,23 @@ def exit_code(job: JobDetail) -> int:
 
 
 def wait_for_end(
-    client: Client, uuid: str, key: str, job_id: str, while_running: Callable[[], None] = lambda: None
+    client: Client,
+    uuid: str,
+    key: str,
+    job_id: str,
+    while_running: Callable[[], None] = lambda: None,
+    option: str = "--wait",
 ) -> JobDetail:
-    """Return the ended job. ``while_running`` is called after each poll that finds it running."""
+    """Return the ended job. ``while_running`` is called after each poll that finds it running.
+
+    ``option`` is the option of `jetbridge logs` that resumes this wait after Ctrl-C.
+    """
     try:
         _until_ended(client, uuid, job_id, while_running)
     except KeyboardInterrupt:
         typer.echo(err=True)
         again, stop = command_for("logs", key), command_for("stop", key)
-        watch.tell(f"The job goes on. `{again} --wait` waits again, and `{stop}` cancels it.")
+        watch.tell(f"The job goes on. `{again} {option}` waits again, and `{stop}` cancels it.")
         raise
     except CliError as error:
         if error.code != NOT_FOUND:
