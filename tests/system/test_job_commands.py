@@ -236,6 +236,21 @@ def test_a_wait_for_a_job_whose_server_is_deleted_ends_without_an_exit_code(site
 
 
 @pytest.mark.slow
+def test_a_wait_does_not_declare_a_server_deleted_when_its_owner_changes_project(site):
+    site.type("launch", "train", "--", "sleep", "infinity")
+    project = site.view("train")["project"]
+    site.cloud.until(lambda: job(site)["state"] == "running", "the job runs")
+    command = [sys.executable, "-m", "jetbridge.cli.main", *site.words("logs", "train", "--wait")]
+    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as waiting:
+        waiting.stderr.readline()
+        site.ok("PATCH", "/jetbridge/v1/users/ana", {"project": "elsewhere"})
+        error = waiting.stderr.read()
+    site.ok("PATCH", "/jetbridge/v1/users/ana", {"project": project})
+    assert "moved you to another project, and the job goes on" in error
+    assert job(site)["state"] == "running"
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("option", ["--wait", "--follow"])
 def test_ctrl_c_names_the_command_that_resumes_the_same_wait(site, option):
     queue_job(site)

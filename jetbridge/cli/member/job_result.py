@@ -129,7 +129,12 @@ def wait_for_end(
     except CliError as error:
         if error.code != NOT_FOUND:
             raise
-        raise CliError(f"server {cell(key)} was deleted, and its job with it", NO_EXIT_CODE) from None
+        # The API answers the same for a server of another project.
+        raise CliError(
+            f"server {cell(key)} is no longer in your project. Either it was deleted with its job, or an admin has"
+            " moved you to another project, and the job goes on. `jetbridge whoami` shows your project",
+            NO_EXIT_CODE,
+        ) from None
     job = job_of(client, uuid, key)
     if job["id"] != job_id:
         raise CliError(
