@@ -7,6 +7,7 @@ import pytest
 
 from lab.recipe_packages import image_with_packages
 from tests.guest.installed import until
+from tests.guest.manual_lines import GUIDE, line_of
 from tests.guest.members import Laptop, set_up
 
 pytestmark = [pytest.mark.timeout(3600), pytest.mark.in_order]
@@ -58,6 +59,15 @@ def test_a_job_is_left_on_a_running_server_and_the_colleague_gets_the_gpu_after_
     assert (server(ann)["state"], server(ann)["footprint"]) == ("stopped", "disks_only")
     assert "code 3" in ann.run("jetbridge notices")
     until(lambda: server(bo)["vm_state"] == "active", pause=5)
+
+
+def test_the_manuals_scp_waits_for_the_guest_that_was_just_started(members):
+    ann, _ = members
+    ann.run(line_of(GUIDE, "jetbridge start train --without-gpus"))
+    # ssh takes its file's folder from the password database.
+    copy = "jetbridge ssh --config >config; scp -F config train.jetbridge:/etc/hostname fetched; cat fetched"
+    assert ann.run(copy, timeout=1500) == "train\n"
+    ann.run("jetbridge stop train")
 
 
 def test_a_crash_inside_the_guest_interrupts_the_job_and_frees_the_gpu(members):

@@ -23,6 +23,7 @@ from jetbridge.cli.shared.service import Service, with_service
 if TYPE_CHECKING:
     import socket
 
+    from jetbridge.client.api import Client
     from jetbridge.client.tunnel import Tunnel
     from jetbridge.views.servers import ServerDetail
     from jetbridge.views.states import VmStateName
@@ -107,8 +108,6 @@ def ssh_command(service: Service, server: str, arguments: Sequence[str] = ()) ->
     """Return the command that logs in to [LOGIN@]SERVER. It sets nothing that the user's ``arguments`` set."""
     import shutil
 
-    from jetbridge.cli.shared.watch import SSH_SECONDS, until_ssh_answers
-
     def is_given(option: str) -> bool:
         return any(each.startswith(option) for each in arguments)
 
@@ -125,8 +124,8 @@ def ssh_command(service: Service, server: str, arguments: Sequence[str] = ()) ->
         # The host key is stored under the server's id, because names and addresses are reused.
         destination = f"{found['id']}{SUFFIX}"
         settings = ssh_setup.settings_for(destination, arguments)
-        if found["readiness"]["state"] == "starting" and settings.get("port") == "22":
-            until_ssh_answers(client, found["id"], SSH_SECONDS, only_while_booting=True)
+        if settings.get("port") == "22":
+            _wait_for_boot(client, found)
     argv = ["ssh", "-o", f"ProxyCommand={ssh_setup.invocation(service).proxy_command()} %h %p"]
     for option in ssh_setup.host_key_options(found, settings):
         argv += ["-o", option]
@@ -141,6 +140,14 @@ def ssh_command(service: Service, server: str, arguments: Sequence[str] = ()) ->
             argv += ["-i", str(identity)]
     environment = {**os.environ, **({"JETBRIDGE_PASSWORD": service.password} if service.password else {})}
     return SshCommand([*argv, destination], environment, found)
+
+
+def _wait_for_boot(client: Client, server: ServerDetail) -> None:
+    """Return when the guest's SSH answers, or its boot has ended."""
+    if server["readiness"]["state"] == "starting":
+        from jetbridge.cli.shared.watch import SSH_SECONDS, until_ssh_answers
+
+        until_ssh_answers(client, server["id"], SSH_SECONDS, only_while_booting=True)
 
 
 def _why_not_running(server: ServerDetail, key: str) -> str:
@@ -186,6 +193,9 @@ def forward(
     client = service.connect()
     key = server.removesuffix(SUFFIX) if stdio else server
     uuid, argument = own_servers.resolve(client, key, Others.READ)
+    if stdio and port == 22:  # scp, rsync and editors come this way, often right after a start
+        with suppress(CliError):  # the tunnel reports its own refusal
+            _wait_for_boot(client, client.servers.show(uuid))
     try:
         tunnel = Tunnel(client, uuid, port)
     except CliError as error:
