@@ -34,26 +34,29 @@ _REPORTED_EXTRAS = frozenset(
         "memory_node",
     }
 )
-_ID = re.compile("[0-9a-fA-F]{4}")
+_ID = re.compile("(?:0x)?([0-9a-f]{1,4})")
 
 
 def checked_report(report: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return the report with its IDs in lower case. Raises ``Invalid``, because a program may have written it."""
+    """Return the report with canonical IDs. Raises ``Invalid``, because a program may have written it."""
     address = report.get("address")
     if not isinstance(address, str):
         raise Invalid(f'A device report has address={address!r}: write a PCI address, such as "0000:3b:00.0".')
+    checked = dict(report)
     for name in ("vendor_id", "product_id"):
-        if not (isinstance(report.get(name), str) and _ID.fullmatch(report[name])):
-            raise Invalid(f'Device {address} has {name}={report.get(name)!r}: write four hex digits, such as "10de".')
-    if report.get("dev_type") not in tuple(DeviceType):
-        raise Invalid(f"Device {address} has dev_type={report.get('dev_type')!r}: write {' or '.join(DeviceType)}.")
-    return {**report, "vendor_id": report["vendor_id"].lower(), "product_id": report["product_id"].lower()}
+        value = report.get(name)
+        if not (isinstance(value, str) and (digits := _ID.fullmatch(value.lower()))):
+            raise Invalid(f'Device {address} has {name}={value!r}: write four hex digits as text, such as "10de".')
+        checked[name] = digits[1].zfill(4)
+    return checked
 
 
 def create_device(
     report: Mapping[str, Any], spec: DeviceSpec, compute_node_id: int, new_uuid: Callable[[], str]
 ) -> PciDevice:
     """Build an available device from a host report and its matching device_spec line."""
+    if (dev_type := report.get("dev_type")) not in tuple(DeviceType):
+        raise Invalid(f"Device {report['address']} has dev_type={dev_type!r}: write {' or '.join(DeviceType)}.")
     device = PciDevice(
         compute_node_id=compute_node_id,
         address=str(PciAddress.parse(report["address"])),
