@@ -14,7 +14,7 @@ from packaging.utils import canonicalize_name
 ROOT = Path(__file__).parents[2]
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 TOOLS = ("tests", "benchmarks", "lab", "scripts")
-OTHER_ENVIRONMENTS = {"cinder", "nova", "cyborg", "tempest", "libcloud", "torch"}
+OTHER_ENVIRONMENTS = {"cinder", "nova", "cyborg", "tempest", "libcloud", "torch", "django"}
 """A file that imports one of these runs in a guest, or in that project's environment, which has its own lock file."""
 
 
