@@ -129,9 +129,9 @@ def _equivalent(mutations: Sequence[Change]) -> set[tuple[str, str, str]]:
 
 
 def _copy(folder: Path) -> Path:
-    """Copy the package and the tests. The project's conftest.py files stay behind, because they load the services."""
+    """Copy the package, the tests and the benchmarks that they import. The conftest.py files would load the services."""
     ignore = shutil.ignore_patterns("__pycache__", "conftest.py", "node_modules")
-    for name in ("jetbridge", "tests"):
+    for name in ("jetbridge", "tests", "benchmarks"):
         shutil.copytree(ROOT / name, folder / name, ignore=ignore)
     (folder / "conftest.py").write_text(CONFTEST, encoding="utf-8")
     return folder
