@@ -22,6 +22,7 @@ def live_domain(xml: str, number: int) -> Element:
     for index, device in enumerate(_host_devices(root)):
         if device.find("alias") is None:
             etree.SubElement(device, "alias", name=f"hostdev{index}")
+            device.extend(device.findall("address"))  # libvirt writes the address last
         etree.indent(device, level=2)  # one element per line, as libvirt writes it
     return root
 
