@@ -17,6 +17,7 @@ from tests.servers.mail import MailServer, Webhook
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.conftest import on_every_database
 from tests.system.jobs import Jobs
+from tests.system.loads import REPORTS
 from tests.system.queues import RELEASE, WAIT, gpus, limit
 from tests.system.reservations import in_hours, reservation_settings
 from tests.system.restores import back_up, restore
@@ -418,12 +419,17 @@ def test_a_service_with_nothing_to_send_does_not_import_apprise():
 
 @pytest.mark.slow
 def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path, mail, webhook):
-    def hosts(errors):
-        return fleet(host("h1", [gpu(1), {**gpu(2), "aer_fatal": errors}]), host("h2", []))
+    arrived = set()
+
+    def hosts(errors, **first_card):
+        return fleet(host("h1", [gpu(1, **first_card), {**gpu(2), "aer_fatal": errors}]), host("h2", []))
 
     def arrives(title, user="ana"):
         site.until_sent(lambda: mail.having(title, to=address_of(user)), f"the mail has {title}")
         site.until_sent(lambda: webhook.having(title), f"the webhook has {title}")
+        assert {address for each in mail.having(title) for address in each.recipients} == {address_of(user)}
+        [kind] = {each["kind"] for each in site.notices(user) if title in f"{each['title']} {each['sentence']['text']}"}
+        arrived.add(kind)
         site.cloud.execute_sql("DELETE FROM deliveries WHERE state = 'sent'")  # or the rate would make digests
 
     def record(kind, code, **fields):
@@ -471,7 +477,7 @@ def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path,
     reservation = site.reserve(site.flavor(gpus(1)), duration="1d", name="class", start=in_hours(1))
     site.pass_time(minutes=65)
     arrives("class has begun")
-    site.join(site.flavor(gpus(1) | WAIT), "bo")
+    waiting = site.join(site.flavor(gpus(1) | WAIT), "bo")
     site.pass_time(hours=2)
     site.check_faults()
     arrives("is unused while others wait", "admin")
@@ -488,6 +494,19 @@ def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path,
         site.check_faults()
         arrives("broken cannot send", "admin")
         site.ok("DELETE", f"{CHANNELS}/broken")
+    site.remove(waiting)
+    site.set_device("h1", 1, "enable")
+
+    cause_idle_gpu(site, arrives)
+    cause_leaver_and_namesake(site, arrives)
+    cause_guest_faults(site, arrives)
+    site.run(site.flavor(gpus(1)), name="unlucky")
+    site.cloud.reload(hosts(1, off_bus=True))
+    site.cloud.update_resources("h1")
+    arrives("unlucky has lost a card")
+    arrives("0000:01:00.0 of h1 is lost", "admin")
+
+    assert arrived == set(Kind)
     assert {kind for (kind,) in site.cloud.sql("SELECT kind FROM notices")} == set(Kind)
     assert not mail.having("h2", to=address_of("ana"))
 
@@ -511,9 +530,12 @@ def cause_changes_by_colleagues(site, arrives):
     site.ok("DELETE", f"/servers/{server}")
     arrives("shared was deleted")
 
-    gift = site.run(site.flavor({}), "ali", name="gift")
+    plain = site.flavor({})
+    gift = site.run(plain, "ali", name="gift")
     assert site.command_line("give", gift, "ana", user="ali") == 0
     arrives("gift has a new owner")
+    site.ok("PATCH", f"/jetbridge/v1/flavors/{plain}/rules", {"time_limit": "30d", "existing": True})
+    arrives("have new limits")
     Jobs(site.cloud).launch_job(site.flavor({}), "true", name="batch")
     arrives("The job of server batch has ended")
     site.ok("PUT", f"/os-quota-sets/{project}", {"quota_set": {"cores": 99}})
@@ -531,3 +553,44 @@ def cause_changes_by_colleagues(site, arrives):
     wait_available()
     site.ok("DELETE", volume, user="ali")
     arrives("data was deleted")
+
+
+def cause_idle_gpu(site, arrives):
+    """Let a request wait for memory while the GPU is free. Without time limits, the notice would be DEVICES_KEPT."""
+    over_half = {"ram": 131072}
+    one_per_host = [site.run(site.flavor(limit("8h"), **over_half), "bo") for _ in range(2)]
+    waiting = site.join(site.flavor(gpus(1) | WAIT, **over_half), "bo")
+    site.pass_time(minutes=16)
+    arrives("Tesla T4 is idle while a request waits", "admin")
+    for server in (waiting, *one_per_host):
+        site.remove(server)
+
+
+def cause_leaver_and_namesake(site, arrives):
+    """Remove bo, who holds the GPU, and add a user of that name. The GPU is free before and after."""
+    left = site.run(site.flavor(gpus(1)), "bo")
+    site.ok("DELETE", "/jetbridge/v1/users/bo")
+    site.check_faults()
+    arrives("bo has left GPUs behind", "admin")
+    waiting = site.join(site.flavor(gpus(1) | WAIT))
+    site.cloud.until(lambda: site.cloud.sql("SELECT 1 FROM wanted_servers"), "the queue has seen the holder")
+    site.check_faults()
+    arrives("Someone waits for a GPU that bo has left behind", "admin")
+    site.ok("POST", "/jetbridge/v1/users", {"name": "bo", "password": "another person"})
+    arrives("The new user bo inherits", "admin")
+    site.remove(waiting)
+    site.delete({"id": left})
+
+
+def cause_guest_faults(site, arrives):
+    """Let a guest report an error of its card, and then panic. The GPU is free before and after."""
+    jobs = Jobs(site.cloud)
+    server = site.run(site.flavor(gpus(1) | REPORTS), name="fragile")
+    with jobs.console(server).open("a") as console:
+        console.write("\r\njetbridge-xid: pci0000:00/0000:00:02.4/0000:05:00.0 48;\r\n")
+    site.cloud.update_resources("h1")
+    arrives("A GPU of server fragile has had an error")
+    arrives("0000:01:00.0 of h1 has had errors", "admin")
+    jobs.panic(server)
+    arrives("fragile has crashed")
+    site.remove(server)
