@@ -202,6 +202,8 @@ def set_database_aside(database: Path, folder: Path) -> bool:
     old = [path for path in files if path.suffix.startswith(".sqlite3") and path.stat().st_size]
     for path in old:
         path.rename(folder / path.name)
+    # A log that is still there is empty. A read-only connection leaves one.
+    Path(f"{database}-wal").unlink(missing_ok=True)
     return bool(old)
 
 
