@@ -6,7 +6,8 @@ import random
 import socket
 from pathlib import Path
 
-LOWEST = 10_000
+LOWEST = 13_000
+"""Above the fixed ports of the channels in the releases' stored data, on which their tests must listen."""
 _EPHEMERAL_RANGE = Path("/proc/sys/net/ipv4/ip_local_port_range")
 
 
