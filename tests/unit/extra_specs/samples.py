@@ -11,7 +11,7 @@ GUEST_KEYS = [key for key in KEYS if key.effect is Effect.GUEST]
 ALL_FILES = replace(FILES, config_drive=FOLDER / "config-drive.iso", kernel=FOLDER / "kernel")
 
 _VALUES = {
-    "hw:machine_type": ("pc", "q35", "pc-q35-6.2"),
+    "hw:machine_type": ("pc", "q35", "pc-q35-7.2"),
     "os_command_line": ("quiet",),
     "os_type": ("windows", "linux"),
     "hw:maxphysaddr_bits": ("42",),
