@@ -74,9 +74,10 @@ def test_a_drain_that_interrupts_a_job_resumes(job_on_h1):
 
 def test_a_drain_that_waits_for_a_job_still_spares_it_after_a_kill(job_on_h1):
     site, server = job_on_h1
+    console = site.console(server)  # this asks the host, whose agent may still be starting after the first fault
     with killed_at_each(site.cloud, [KillPoint("move-servers", Moment.RECORDED)], lambda: check_always(site.cloud)):
         site.ok("POST", DRAIN, {"interrupt_jobs": []})
     assert (site.job(server)["state"], site.ok("GET", DRAIN)["drain"]["running"]) == ("running", True)
     with killed_at_each(site.cloud, [KillPoint("give-back", Moment.CHANGED)], lambda: check_always(site.cloud)):
-        print_result(site.console(server), site.job(server)["id"], "exited 0")
+        print_result(console, site.job(server)["id"], "exited 0")
     check_moved_after_its_job(site, server, ("succeeded", None))
