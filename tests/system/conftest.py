@@ -44,8 +44,10 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    if DEPLOYMENT == JOINED and (marker := item.get_closest_marker("direct_hosts")):
-        pytest.skip(marker.args[0])
+    if marker := item.get_closest_marker("direct_hosts"):
+        (reason,) = marker.args  # on every deployment, so that `make test` finds a marker without one
+        if DEPLOYMENT == JOINED:
+            pytest.skip(reason)
 
 
 @contextmanager

@@ -5,7 +5,7 @@ import pytest
 from jetbridge.errors import InvalidConfiguration
 from tests.system.cloud import fleet, gpu, host
 
-pytestmark = [pytest.mark.all_in_one, pytest.mark.direct_hosts]
+pytestmark = [pytest.mark.all_in_one, pytest.mark.direct_hosts("tests the fleet file")]
 
 
 def limited(flavors, **more):
