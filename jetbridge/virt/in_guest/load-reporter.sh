@@ -21,6 +21,7 @@ if [ "${1-}" = install ]; then
   set -e
   install -m 755 "$0" "/usr/local/sbin/$unit"
   systemctl stop "$unit" 2>/dev/null || true
+  systemctl reset-failed "$unit" 2>/dev/null || true # a failed transient unit stays loaded, and would hide the new file
   printf '%s\n' '[Unit]' 'Description=Reports on the GPUs to Jetbridge' '[Service]' "ExecStart=/usr/local/sbin/$unit" \
     '[Install]' 'WantedBy=multi-user.target' >"/etc/systemd/system/$unit.service"
   systemctl daemon-reload
@@ -243,7 +244,7 @@ folder=$root/run/$unit.d
 mkdir -p "$folder"
 [ -s "$folder/xids" ] || echo reported >"$folder/xids" # BusyBox's grep matches every line with an empty list
 # An error that ends a job is followed by the server's stop within seconds.
-trap 'report_xids 2>/dev/null; exit' TERM
+trap 'report_xids 2>/dev/null; exit 0' TERM
 sent='' minutes=0
 while :; do
   end=$(($(seconds) + 60)) loads='' is_first_sample=yes

@@ -65,7 +65,8 @@ def test_a_flood_of_one_error_is_printed_once_and_different_ones_are_limited(gue
 
 
 def test_an_error_just_before_the_shutdown_is_printed(guest):
-    guest.run(work=f'echo "{next(iter(FORMS))}" >{guest.root}/kernel.log; kill $PPID')
+    """systemd also ends the reporter's `sleep`. Passing on its exit code would leave the unit failed."""
+    guest.run(work=f'echo "{next(iter(FORMS))}" >{guest.root}/kernel.log; kill $PPID; exit 143')
     assert [each.number for each in xid.reported(guest.console.read_bytes())] == [79]
 
 
