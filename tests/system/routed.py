@@ -1,8 +1,10 @@
 """Simulated clouds with the routed network, and requests to the Network API."""
 
+from contextlib import closing, nullcontext
 from functools import partial
 
 from jetbridge.db import routed, routed_state
+from jetbridge.db.engine import Database
 from jetbridge.model.routed import NETWORK_ID
 from tests.system.cloud import fleet, gpu, host
 from tests.system.teams import Teams
@@ -16,8 +18,16 @@ def two_hosts():
     return fleet(*(host(name, [gpu(1)], disk_gb=100) for name in ("h1", "h2")))
 
 
+def _database(cloud):
+    """Separate services have no database object in this process."""
+    if cloud.service:
+        return nullcontext(cloud.service.database)
+    return closing(Database(cloud.database_url.render_as_string(hide_password=False)))
+
+
 def adopt(cloud):
-    cloud.service.database.write(partial(routed.create, cidr=SUBNET))
+    with _database(cloud) as database:
+        database.write(partial(routed.create, cidr=SUBNET))
     sync(cloud)
     sync(cloud)  # hosts report the network that they have set up
 
@@ -29,7 +39,7 @@ def sync(cloud):
 
 def state(cloud):
     """Return what the hosts are given to enforce."""
-    with cloud.service.database.read() as conn:
+    with _database(cloud) as database, database.read() as conn:
         return routed_state.read(conn)
 
 

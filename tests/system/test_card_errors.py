@@ -143,6 +143,7 @@ def test_of_several_cards_only_the_one_at_the_reported_place_is_named(launch, tm
 
 
 @pytest.mark.slow
+@pytest.mark.all_in_one
 def test_the_error_of_a_vgpu_or_an_accelerator_is_its_cards(launch, tmp_path):
     site = Site(launch(one_gpu_per_model(in_placement=False), with_users(tmp_path)))
     prepare(site.cloud)

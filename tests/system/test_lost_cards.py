@@ -88,6 +88,7 @@ def site(launch, tmp_path, request):
 
 
 @in_every_model
+@pytest.mark.all_in_one
 def test_a_server_that_ran_at_the_shutdown_runs_on_its_card_at_the_new_address(site):
     guest = site.guest()
     site.power_cycle(2)
@@ -134,6 +135,7 @@ def test_a_server_that_is_not_resumed_gives_way_to_a_waiter(site):
 
 
 @in_every_model
+@pytest.mark.all_in_one
 def test_a_guest_whose_card_falls_off_the_bus_runs_on_and_everyone_is_told(site, capsys):
     guest = site.guest()
     for _ in range(2):
@@ -157,6 +159,7 @@ def test_a_guest_whose_card_falls_off_the_bus_runs_on_and_everyone_is_told(site,
 @pytest.mark.slow
 @in_every_model
 @pytest.mark.parametrize("kind", ["SOFT", "HARD"])
+@pytest.mark.all_in_one
 def test_a_reboot_exchanges_a_card_that_has_fallen_off_the_bus(site, kind):
     guest = site.guest()
     content = site.hardware(1, 2)
@@ -207,6 +210,7 @@ def test_admins_are_told_once_of_a_free_card_that_is_gone(site):
 @pytest.mark.slow
 @in_every_model
 @pytest.mark.parametrize("loss", ["missing", "off the bus"])
+@pytest.mark.all_in_one
 def test_the_admins_notice_ends_when_the_card_has_returned(site, loss):
     for _ in range(2):  # a card that flaps is one fault
         site.change(1)
@@ -222,6 +226,7 @@ def test_the_admins_notice_ends_when_the_card_has_returned(site, loss):
 
 
 @pytest.mark.slow
+@pytest.mark.all_in_one
 def test_a_card_that_was_removed_for_good_is_never_called_resolved(site):
     site.change()
     site.pass_time(days=3, minutes=1)

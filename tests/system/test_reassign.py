@@ -39,6 +39,7 @@ def warnings(change):
     return " ".join(change["warnings"])
 
 
+@pytest.mark.all_in_one
 def test_a_running_server_follows_its_owner_with_its_volume_and_address(start):
     site = start()
     train = site.server("train", "bo")
