@@ -59,7 +59,7 @@ FAULTS = {
         " or any(each.state == cleanings.FAILED for each in attempts)",
         "",
         "its project has the reservation",
-        seed=13,
+        seed=268,
     ),
     "the_periodic_pass_races_with_a_running_step": Fault(
         "jetbridge/steps/runner.py",
@@ -74,7 +74,7 @@ FAULTS = {
         "key=lambda each: hours[each.server]",
         "key=lambda each: each.submitted",
         "starves",
-        seed=3,
+        seed=1339,
     ),
     "a_delete_has_no_notice": Fault(
         "jetbridge/compute/operations/delete.py",
