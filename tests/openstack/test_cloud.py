@@ -336,8 +336,11 @@ def test_unified_limits_are_read_after_the_clock_is_set_back(openstack, endpoint
         request.addfinalizer(lambda path=f"/{kind}/{created['id']}": keystone.delete(path))
     limits, real = UnifiedLimits(settings_for(openstack, oslo_limit_endpoint_id=endpoint["id"])), time.time
     assert limits(project) == {"VGPU": 1}
-    monkeypatch.setattr(time, "time", lambda: real() - 3600)
-    assert limits(openstack.session("alice").get_project_id()) == {"VGPU": 2}
+    other = openstack.session("alice").get_project_id()
+    # Restore the clock before the clean-up: keystoneauth makes the test's own client wait for its time of creation.
+    with monkeypatch.context() as patch:
+        patch.setattr(time, "time", lambda: real() - 3600)
+        assert limits(other) == {"VGPU": 2}
 
 
 @pytest.mark.parametrize(
