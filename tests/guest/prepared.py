@@ -5,6 +5,7 @@ files already, which saves minutes of emulation; test_recipes.py installs them. 
 """
 
 import os
+from pathlib import Path
 
 from jetbridge.model.load import REPORT_KEY
 from lab.recipe_packages import FOLDER, NVIDIA_CARD, image_with_packages
@@ -12,7 +13,9 @@ from tests.guest.installed import Machine
 from tests.guest.members import ADDRESS, NETWORK
 from tests.stock.server import CONFIG
 
-VIRT_TYPE = "kvm" if os.access("/dev/kvm", os.R_OK | os.W_OK) else "qemu"
+_HAS_VMX_OR_SVM = not {"vmx", "svm"}.isdisjoint(Path("/proc/cpuinfo").read_text().split())
+"""Without them, /dev/kvm can belong to PVM, on which an ordinary guest hangs."""
+VIRT_TYPE = "kvm" if _HAS_VMX_OR_SVM and os.access("/dev/kvm", os.R_OK | os.W_OK) else "qemu"
 CARD_AND_NO_PACKAGES = f"{NVIDIA_CARD}mount -t tmpfs tmpfs {FOLDER}\n"
 """User data that adds the card, and hides the guest's only source of packages."""
 PREPARE = "jetbridge image prepare --gpu 10de:20b0 --accept-licence --allow-older-driver --cpus 1 --ram 1024 --disk 3"
