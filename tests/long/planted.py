@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from dataclasses import dataclass
+from importlib import import_module
 from importlib.machinery import SourceFileLoader
 from importlib.util import spec_from_file_location
 from pathlib import Path
@@ -29,6 +30,7 @@ class Fault:
 
     def plant(self) -> None:
         """Make this interpreter import the faulty source. No file changes."""
+        import_module("jetbridge")  # it puts its own hooks first, and they would load a module with renamed names
         sys.meta_path.insert(0, self)
 
     def find_spec(self, name: str, *search: object):

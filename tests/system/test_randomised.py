@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -9,7 +11,7 @@ import pytest
 from tests.long import fuzz
 from tests.long.launch import run_team, run_twice
 from tests.long.operations import Kill, Restore, operations
-from tests.long.planted import FAULTS
+from tests.long.planted import FAULTS, ROOT
 from tests.long.surface import Surface, hosts
 from tests.system.cloud import running
 
@@ -30,7 +32,15 @@ def test_every_seed_has_a_kill_and_a_restore(seed: int) -> None:
 
 @pytest.mark.parametrize("name", FAULTS)
 def test_every_planted_fault_still_applies(name: str) -> None:
-    compile(FAULTS[name].planted(), name, "exec")
+    program = f"""
+import importlib.util
+from tests.long.planted import FAULTS
+fault = FAULTS[{name!r}]
+fault.plant()
+spec = importlib.util.find_spec(fault.file.removesuffix(".py").replace("/", "."))
+assert spec.loader.get_code(spec.name) == compile(fault.planted(), spec.origin, "exec"), "the sound source is loaded"
+"""
+    subprocess.run([sys.executable, "-c", program], cwd=ROOT, check=True)
 
 
 @pytest.mark.timeout(900)
