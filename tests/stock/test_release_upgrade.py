@@ -21,7 +21,9 @@ EARLIER_PACKAGES = ("2b609669", "b252bbcb", "34336089")
 APT = "apt-get --yes --quiet --no-install-recommends"
 STATE = "/var/lib/jetbridge"
 PYTHON = "/usr/lib/jetbridge/bin/python"
+# The file is emptied first, or the loop could find the previous service's line before the new process has opened it.
 SERVE = f"""ip link set lo up
+: >ready
 jetbridge up --fleet fleet.yaml --state-dir {STATE} >ready &
 until grep -q ^ready ready; do kill -0 $!; sleep 1; done
 trap "kill $!; wait" EXIT
