@@ -36,3 +36,9 @@ def test_huge_memory_adds_up_the_nodes_and_leaves_out_small_pages():
 def test_a_guest_takes_small_pages_if_it_asks_for_them_or_huge_ones_do_not_suffice(page_size, memory_mb, small_mb):
     nodes = host(host_cell(0, pages=PAGES), host_cell(1, pages=[(2048, 0)]))
     assert small_page_mb(nodes, guest_topology(1, memory_mb, {"hw:mem_page_size": page_size}, {})) == small_mb
+
+
+@pytest.mark.parametrize(("used", "reserved", "small_mb"), [(1, 1, 0), (2, 1, 4), (1, 2, 4)])
+def test_used_and_reserved_huge_pages_are_not_available_to_a_guest_that_takes_any(used, reserved, small_mb):
+    nodes = host(host_cell(0, pages=[(4, 1024), (2048, 4, used, reserved)]))
+    assert small_page_mb(nodes, guest_topology(1, 4, {"hw:mem_page_size": "any"}, {})) == small_mb

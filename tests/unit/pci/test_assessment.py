@@ -2,8 +2,8 @@
 
 import pytest
 
-from jetbridge.pci.assessment import Usage, group_in_use, in_use
-from jetbridge.pci.health import allowed_by
+from jetbridge.pci.assessment import Facts, Usage, assess, group_in_use, in_use, undeliverable
+from jetbridge.pci.health import DeviceState, allowed_by
 from jetbridge.pci.usage import Use, UseKind
 from tests.unit.pci.build import report, specs
 
@@ -47,3 +47,23 @@ def test_a_function_in_use_names_each_use_and_gets_the_advice_that_is_safe_for_a
 )
 def test_each_kind_of_use_has_its_own_advice(kind, advice):
     assert advice in in_use(GPU, Usage((Use(kind, "it is busy"),))).fix
+
+
+@pytest.mark.parametrize(("responds", "code"), [(True, "in_use"), (False, "off_bus")])
+def test_a_use_by_the_host_is_the_problem_of_a_function_only_while_it_responds(responds, code):
+    reports = {GPU: report(GPU, iommu_group=7, iommu_members=[GPU], driver="nvidia", **{"class": "0x030200"})}
+    usage = Usage((Use(UseKind.PROCESS, "python has it open"),))
+    facts = Facts(reports, {GPU: DeviceState(responds=responds)}, {GPU: usage})
+    assert undeliverable(facts, allowed_by(specs('{"vendor_id": "10de"}'), reports))[GPU].code == code
+
+
+@pytest.mark.parametrize(("member", "is_shared"), [("0000:01:00.1", False), ("0000:05:00.0", True)])
+def test_a_group_is_shared_only_with_functions_of_other_cards(member, is_shared):
+    group = {"iommu_group": 7, "iommu_members": [GPU, member], "driver": "vfio-pci"}
+    reports = {
+        GPU: report(GPU, **group, **{"class": "0x030000"}),
+        member: report(member, "10de:10f7", **group, **{"class": "0x040300"}),
+    }
+    facts = Facts(reports, dict.fromkeys(reports, DeviceState()), dict.fromkeys(reports, Usage()))
+    concerns = assess(facts, allowed_by(specs(f'{{"address": "{GPU}"}}'), reports))
+    assert ("group_shared" in [each.problem.code for each in concerns[GPU]]) is is_shared

@@ -77,3 +77,8 @@ def test_a_repeat_is_recognised_across_guests():
 def test_a_lone_failure_counts_when_its_guest_starts_on_the_same_model(guest, ids, is_suspect):
     records = {"a": after_only_attempt(HEALTHY, "h1", "a", "x", "g"), "b": HealthRecord(ids)}
     assert (records | after_start(records, "b", [guest]))["a"].is_suspect == is_suspect
+
+
+def test_a_start_gives_up_after_two_exchanges_as_the_manual_says():
+    working, failures = start("abcd", "abcde", bad="d")  # one spare card clears only one suspect at a time
+    assert (working, len(failures)) == (None, 3)
