@@ -68,7 +68,9 @@ def main(arguments: Sequence[str] | None = None) -> int:
     excluded = _equivalent(mutations)
     candidates = [change for change in mutations if _identity(change) not in excluded]
     amount = len(candidates) if options.all else min(options.count, len(candidates))
-    picked = candidates if options.all else random.Random(seed).sample(candidates, amount)
+    # Each fault has a rank of its own, so that a seed keeps its sample when other lines change or a fault is excluded.
+    ranked = sorted(candidates, key=lambda change: random.Random(f"{seed} {_identity(change)}").random())
+    picked = candidates if options.all else ranked[:amount]
     console = Console(highlight=False, width=160)
     console.print(
         f"seed {seed}: {amount} of {len(candidates)} faults, {len(excluded)} changes alter nothing", markup=False

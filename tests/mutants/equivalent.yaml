@@ -195,3 +195,11 @@
   line: "sum(rivals(stock.all[at].pool) * stock.left[at] for at in stock.relatives(candidate.pool)) if later else 0"
   changes: [0 -> 1]
   reason: it is the same for all devices, and they are only compared with each other
+- file: jetbridge/pci/iommu.py
+  line: 'if member != address and member in reports and not reports[member].get("class", "").startswith(_BRIDGE_CLASSES)'
+  changes: ["'' -> 'x'"]
+  reason: neither default is a bridge's class
+- file: jetbridge/pci/usage.py
+  line: 'PROCESS = "process"'
+  changes: ["'process' -> 'processx'"]
+  reason: a kind is only compared with other kinds, and is never stored, sent or shown
