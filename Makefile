@@ -53,7 +53,8 @@ SLOW_IN_CI := upgrade released_agent backups restore pages machine_pages randomi
 	adding_gpus flavor_sizes idle_gpus waiting ending_jobs advice_during_jobs term \
 	job_submissions job_folders reassign namesakes timeline card_errors gpu_layout \
 	other_cards_for_members release firmware_backups channels prepared_images clock_steps outages lost_database \
-	sending
+	sending restored_copies vgpu exports joined_scale volumes_survive flavor_rules server_arguments job_commands \
+	notice_rule hardware_version
 .PHONY: test-slow-short
 test-slow-short: setup-servers
 	$(PYTEST) -n 3 --dist worksteal --slow $(SLOW_IN_CI:%=tests/system/test_%.py) tests/unit tests/contract

@@ -90,6 +90,7 @@ def test_a_member_exports_a_server_that_admits_no_operation(nightly, tmp_path, s
     assert (copy.read(), Volume.of(copy)[0].read_in(copy)) == ("vm", "weights")
 
 
+@pytest.mark.slow
 def test_a_server_starts_while_its_backup_is_read(nightly):
     guest = nightly.boot("vm")
     guest.write(more_than_the_sockets_hold())

@@ -124,6 +124,7 @@ def test_an_existing_file_is_replaced_only_by_a_complete_export(cloud, run, tmp_
     assert tarfile.is_tarfile(tmp_path / "vm.tar")
 
 
+@pytest.mark.slow
 def test_a_stopped_server_cannot_start_during_its_download_but_can_after_an_aborted_download(cloud, teams):
     guest = Guest.boot(cloud, {})
     guest.write(more_than_the_sockets_hold())

@@ -88,6 +88,7 @@ def test_a_limit_that_an_admin_set_on_one_server_stays(machine):
     assert hours_left(machine, server) == 48
 
 
+@pytest.mark.slow
 def test_waiting_and_shelved_servers_get_the_limit_and_keep_their_places(machine):
     shelved = machine.shelve(machine.run(machine.generated))
     released = machine.stop(machine.run(machine.generated))

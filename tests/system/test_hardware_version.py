@@ -141,7 +141,9 @@ def test_a_recovered_server_has_the_version_of_its_disk(launch, version):
     assert shape(recover(cloud, disk)) == SHAPES[version]
 
 
-@pytest.mark.parametrize("kind", ["pci", "vgpu", "accelerator"])
+@pytest.mark.parametrize(
+    "kind", ["pci", pytest.param("vgpu", marks=pytest.mark.slow), pytest.param("accelerator", marks=pytest.mark.slow)]
+)
 def test_each_start_puts_the_guest_on_the_node_of_its_present_device(launch, kind):
     def card(node):
         vgpus = {"driver": "nvidia", "mdev_types": {"nvidia-222": {"available": 1}}} if kind == "vgpu" else {}

@@ -60,6 +60,7 @@ def test_a_script_runs_jobs_in_a_row_and_gets_their_codes(site):
     assert "Ask its owner" in site.type("logs", site.view("train")["id"], user="admin", code=1).err
 
 
+@pytest.mark.slow
 def test_stop_cancels_a_queued_job_and_a_running_one(site):
     site.run(site.flavors["gpu.GPU"], "ana", name="train")
     assert "JOB" not in site.type("list").out
@@ -180,6 +181,7 @@ def test_the_question_of_run_names_the_end_that_the_job_will_have(site):
     assert "stopped at" not in question
 
 
+@pytest.mark.slow
 def test_run_stops_a_server_without_gpus_only_for_a_job_that_is_accepted(site):
     site.run(site.flavors["gpu.GPU"], "ana", name="train")
     site.type("stop", "train")

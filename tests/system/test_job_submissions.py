@@ -111,6 +111,7 @@ def test_only_the_owner_of_a_server_with_its_gpus_submits_through_ssh(site):
     assert site.view(guest.id)["job"] is None
 
 
+@pytest.mark.slow
 def test_a_shelved_server_waits_for_its_turn_and_is_stopped_after_its_job(site):
     flavor = site.flavor(GPU)
     server, holder = site.shelved(flavor), site.run(flavor, "bo")
@@ -157,7 +158,9 @@ def test_a_replaced_job_keeps_its_place_and_only_the_new_one_runs(site, is_new):
     assert (site.outcome(server), site.run_count(server), runs(site.cloud)[old]) == (("succeeded", None), 1, 0)
 
 
-@pytest.mark.parametrize("kind", ["start", "unshelve", "create"])
+@pytest.mark.parametrize(
+    "kind", [pytest.param("start", marks=pytest.mark.slow), pytest.param("unshelve", marks=pytest.mark.slow), "create"]
+)
 def test_a_job_takes_the_place_of_a_server_that_waits_without_one(site, kind):
     flavor = site.flavor(GPU | {"jetbridge:wait": "2h"})
     server = {"start": site.stopped, "unshelve": site.shelved, "create": lambda _: None}[kind](flavor)

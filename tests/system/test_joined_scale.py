@@ -58,6 +58,7 @@ def calls_during(cloud, name, work):
     return names
 
 
+@pytest.mark.slow
 def test_the_calls_of_an_inventory_do_not_grow_with_the_hosts_devices(cloud):
     def calls():
         cloud.agent("h0").inventory()

@@ -313,6 +313,7 @@ def test_new_limits_of_a_server_are_told(site):
     ]
 
 
+@pytest.mark.slow
 def test_one_change_of_several_servers_is_one_notice_for_each_person(site):
     flavor, other = (site.flavor(gpus(1) | RELEASE | {"jetbridge:idle_limit": "4h"}) for _ in range(2))
     owners = {}

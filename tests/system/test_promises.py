@@ -55,7 +55,11 @@ ON_A_NODE = {
 }
 
 
-@pytest.mark.parametrize("small_ones", [{}, WAIT, WAIT | limit("1h")], ids=["at once", "waiting", "limited"])
+@pytest.mark.parametrize(
+    "small_ones",
+    [{}, pytest.param(WAIT, marks=pytest.mark.slow), pytest.param(WAIT | limit("1h"), marks=pytest.mark.slow)],
+    ids=["at once", "waiting", "limited"],
+)
 @pytest.mark.parametrize("lacking", ON_A_NODE)
 def test_a_request_for_most_of_a_numa_node_starts_under_a_stream_of_small_servers(team, lacking, small_ones):
     specs, small_size, large_size = ON_A_NODE[lacking]

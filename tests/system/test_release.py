@@ -85,7 +85,13 @@ def test_the_release_action_releases_a_stopped_server_of_any_flavor(cloud):
 
 
 @pytest.mark.parametrize(
-    "specs", [{"pci_passthrough:alias": "GPU:4"}, {"resources:VGPU": "2"}, KINDS["accelerator"]], ids=str
+    "specs",
+    [
+        {"pci_passthrough:alias": "GPU:4"},
+        pytest.param({"resources:VGPU": "2"}, marks=pytest.mark.slow),
+        pytest.param(KINDS["accelerator"], marks=pytest.mark.slow),
+    ],
+    ids=str,
 )
 def test_two_servers_take_turns_and_a_start_says_at_once_that_the_devices_are_busy(cloud, specs):
     mine = boot_and_release(cloud, specs | STAY)
@@ -129,6 +135,7 @@ def test_actions_that_need_another_state_say_what_to_do(cloud):
     assert f"jetbridge release {guest.id}" in refusal(guest, WITHOUT_GPUS)
 
 
+@pytest.mark.slow
 def test_a_released_server_stays_released_through_other_operations(cloud):
     guest = boot_and_release(cloud, EVERYTHING, "port")
     others = [Guest.boot(cloud, {"pci_passthrough:alias": "GPU:4"}, on=name) for name in HOSTS]
@@ -167,6 +174,7 @@ def test_a_drain_moves_a_released_server_although_all_gpus_are_busy(cloud):
     assert (guest.host, footprint(guest), guest.read()) == ("h2", "disks_only", guest.id)
 
 
+@pytest.mark.slow
 def test_an_unshelve_claims_the_whole_flavor(cloud):
     guest = boot_and_release(cloud, EVERYTHING)
     guest.do("shelve")
@@ -183,6 +191,7 @@ def test_a_port_that_was_attached_while_released_is_there_after_the_start(cloud)
     check_agreement(cloud)
 
 
+@pytest.mark.slow
 def test_a_failed_start_releases_everything_again(cloud):
     guest = boot_and_release(cloud, EVERYTHING)
     cloud.reload(every_kind(fail={"h1": "start_domain"}))
@@ -219,6 +228,7 @@ def test_the_commands_release_and_start(cloud, capsys):
     assert run(["release", "no-such-server", *url]) == 3
 
 
+@pytest.mark.slow
 def test_of_two_starts_at_once_only_one_gets_the_devices(cloud):
     guests = [boot_and_release(cloud, {"pci_passthrough:alias": "GPU:4"} | STAY) for _ in range(2)]
     with ThreadPoolExecutor() as pool:

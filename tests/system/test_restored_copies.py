@@ -138,6 +138,7 @@ def test_the_quota_decides_the_start_and_a_member_cannot_restore(nightly):
     assert copy.do("os-start") == "ACTIVE"
 
 
+@pytest.mark.slow
 def test_servers_return_to_hosts_that_lack_their_devices_and_firmware(tmp_path):
     hosts = every_kind()
     with running(tmp_path, hosts) as cloud:

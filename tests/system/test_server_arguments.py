@@ -225,6 +225,7 @@ def test_the_own_projects_server_comes_first(site, enter):
     assert actions(site, theirs) == before
 
 
+@pytest.mark.slow
 def test_equal_names_need_an_id(site, enter):
     anas, alis, bos = (site.run(site.plain, user, name="twin") for user in ("ana", "ali", "bo"))
     for command in ALL:

@@ -145,6 +145,7 @@ def active_mdevs(cloud: Cloud, name: str) -> set[str]:
     return {str(record.uuid) for record in hypervisor(cloud, name)._machine.state.mdevs.values() if record.active}
 
 
+@pytest.mark.slow
 def test_one_card_boots_sixteen_servers_and_explains_the_next_refusal(cloud: Cloud) -> None:
     servers = boot(cloud, "whole", ONE_VGPU, 17)
     assert statuses(servers) == ["ACTIVE"] * 16 + ["ERROR"]

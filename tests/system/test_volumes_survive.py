@@ -37,6 +37,7 @@ def findings(cloud):
     return " ".join(map(str, cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"]))
 
 
+@pytest.mark.slow
 def test_no_operation_on_one_host_copies_or_erases_a_volume(cloud):
     guest = Guest.boot(cloud, GPU)
     volume = Volume.attached_with_marker(guest, delete_on_termination=True)
