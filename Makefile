@@ -39,7 +39,7 @@ test-package: setup-test
 test-fresh: setup-fresh
 	lab/fresh-root $(or $(DEBIAN),13)
 
-# Every suite, in about half a day. RESUME=1 skips the tests that have passed, and SUITES="test-kill lab" runs only those.
+# Every suite, in up to half a day. RESUME=1 skips the tests that have passed, and SUITES="test-kill lab" runs only those.
 test-release: setup
 	$(BIN)/python -m scripts.suites release $(if $(filter-out 0,$(RESUME)),--resume) $(SUITES)
 
@@ -54,7 +54,7 @@ SLOW_IN_CI := upgrade released_agent backups restore pages machine_pages randomi
 	job_submissions job_folders reassign namesakes timeline card_errors gpu_layout \
 	other_cards_for_members release firmware_backups channels prepared_images clock_steps outages lost_database \
 	sending restored_copies vgpu exports joined_scale volumes_survive flavor_rules server_arguments job_commands \
-	notice_rule hardware_version
+	notice_rule hardware_version idle_limit pool sentences server_volumes streamed_restores cds queue power rescue ended_access
 .PHONY: test-slow-short
 test-slow-short: setup-servers
 	$(PYTEST) -n 3 --dist worksteal --slow $(SLOW_IN_CI:%=tests/system/test_%.py) tests/unit tests/contract

@@ -152,6 +152,7 @@ def test_a_failed_change_keeps_the_old_cd(cloud):
     assert (cds_in(guest), len(cd_files(guest)), delete_image(cloud, other).status_code) == ([installer, None], 1, 204)
 
 
+@pytest.mark.slow
 def test_a_sata_volume_changes_only_while_its_server_is_stopped_and_survives_an_export(cloud, tmp_path, capsys):
     guest = boot(cloud, new("blank", disk_bus="sata"), new("blank"))
     sata, _ = Volume.of(guest)

@@ -139,6 +139,7 @@ def test_a_new_password_ends_the_download_of_an_image(teams):
     assert len(teams.send("GET", path).content) == 48 << 20
 
 
+@pytest.mark.slow
 def test_a_new_project_ends_an_export_and_frees_its_server(teams):
     guest = Guest.boot(teams.cloud, {})
     guest.write("x" * (48 << 20))

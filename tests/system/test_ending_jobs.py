@@ -102,6 +102,7 @@ def test_a_script_is_told_and_not_asked(site):
     assert "waits for its turn. This cancels it" in site.type("queue", "--cancel", "train").err
 
 
+@pytest.mark.slow
 def test_no_advice_is_to_stop_the_job(site):
     texts = [*site.type("launch", "second", "--queue", "0", code=1), *site.type("release", "train", code=1)]
     texts += site.type("launch", "train", "--jupyter")

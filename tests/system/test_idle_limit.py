@@ -80,6 +80,7 @@ def test_an_idle_server_is_warned_and_then_gives_its_devices_to_a_waiting_reques
     assert (loads.status(idle.id), loads.is_warned(idle.id)) == ("ACTIVE", False)
 
 
+@pytest.mark.slow
 def test_only_the_servers_whose_release_lets_a_request_start_are_released(loads):
     first, second, busy = holder(loads, 1), holder(loads, 1), holder(loads, 2)
     loads.live(1, {first: IDLE, second: BUSY, busy: BUSY})
@@ -103,6 +104,7 @@ def test_a_flavor_can_release_idle_servers_that_nobody_waits_for(loads):
     loads.wait_released(idle)
 
 
+@pytest.mark.slow
 def test_garbage_silence_and_a_flood_release_nobody(loads):
     texts = ("", "gpu 0 0 0\n\0\xff<b>\n", "gpu 0 0 0\n" * 2000, "gpu 0 0 0")
     reports = {holder(loads, 1, **ALWAYS): text for text in texts}
@@ -116,6 +118,7 @@ def test_garbage_silence_and_a_flood_release_nobody(loads):
     assert " ERROR " not in loads.cloud.log()
 
 
+@pytest.mark.slow
 def test_work_or_silence_during_the_warning_withdraws_it(loads):
     on_gpu, on_cpu, downloads, silent = servers = [holder(loads, 1) for _ in range(4)]
     loads.live(UNTIL_WARNED, dict.fromkeys(servers, IDLE))
@@ -128,6 +131,7 @@ def test_work_or_silence_during_the_warning_withdraws_it(loads):
     assert loads.status(waiting) == "BUILD"
 
 
+@pytest.mark.slow
 def test_the_owner_postpones_the_release_and_is_warned_again_afterwards(loads):
     idle, waiting = holder(loads), waiter(loads)
     loads.live(UNTIL_WARNED, {idle: IDLE})

@@ -133,6 +133,7 @@ def test_no_advice_cancels_a_job_unannounced(site):
     assert job(site)["state"] == "queued"
 
 
+@pytest.mark.slow
 def test_the_advice_to_a_server_that_waits_without_a_job_keeps_its_place(site):
     site.launch("other", user="bo")
     site.type("launch", "train", "--no-wait")

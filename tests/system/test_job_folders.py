@@ -102,6 +102,7 @@ def test_a_queued_job_has_the_files_of_its_last_submission(site):
     assert files_of(delivered(site)) == {"my code/train.py": b"second"}
 
 
+@pytest.mark.slow
 def test_a_refusal_a_cancellation_and_a_deletion_leave_no_files(site):
     assert "needs a job" in site.type("launch", "train", "--copy", ".", code=2).err
     site.type("launch", "train", "--wait", "--", "true")

@@ -33,6 +33,7 @@ def deadline(site, server):
     return site.ok("GET", f"/jetbridge/v1/servers/{server}/deadline", user="ana")
 
 
+@pytest.mark.slow
 def test_a_running_server_keeps_its_turn_for_a_job_and_then_gives_way(site):
     flavor = site.flavor(GPU)
     of_bo, server = site.stopped(flavor, "bo"), site.run(flavor)

@@ -152,6 +152,7 @@ def test_a_start_prefers_its_own_host_to_a_fuller_one(cloud):
     assert (guest.do("os-start"), guest.host, guest.disk) == ("ACTIVE", "h1", disk)
 
 
+@pytest.mark.slow
 def test_the_owner_can_keep_a_server_on_its_host_and_the_refusal_says_why(cloud, capsys):
     guest = crowded_out(cloud)
     assert run(["start", guest.id, "--stay", "--url", cloud.url]) != 0
@@ -207,6 +208,7 @@ def test_a_cancel_returns_the_server_with_its_data(cloud, step):
     assert_returned(guest, "cancelled")
 
 
+@pytest.mark.slow
 def test_a_start_cannot_be_cancelled_once_it_has_its_devices(cloud):
     guest = crowded_out(cloud)
     with cloud.gates.holding("start-guest", starts(guest)):
@@ -287,6 +289,7 @@ def test_copies_take_turns_and_one_that_waits_can_be_cancelled(cloud, capsys):
     assert_returned(second, "cancelled")
 
 
+@pytest.mark.slow
 def test_a_server_shows_that_a_volume_is_being_copied_to_it(cloud):
     first, second = Guest.boot(cloud, {}), Guest.boot(cloud, {}, on="h2")
     volume = Volume.attached_with_marker(first)
@@ -342,6 +345,7 @@ def test_a_preemptible_server_runs_until_the_copy_has_ended(cloud):
     assert spot.running_on == []
 
 
+@pytest.mark.slow
 def test_a_preempted_server_starts_on_an_idle_host(cloud):
     spot = Guest.boot(cloud, WHOLE_HOST | {"jetbridge:preemptible": "true"})
     Guest.boot(cloud, WHOLE_HOST)

@@ -44,6 +44,7 @@ def test_a_stop_repeats_its_request_until_the_guest_complies(cloud, release):
     assert domain_of(guest).powered_off
 
 
+@pytest.mark.slow
 def test_a_soft_reboot_restarts_a_slow_guest_with_its_devices_and_edits(cloud):
     guest, hypervisor = Guest.boot(cloud, EVERYTHING | {"jetbridge:release_on_stop": "true"}), cloud.hypervisor("h1")
     name, devices, before = domain_of(guest).name, guest.devices, run_id(guest)

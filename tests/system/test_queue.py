@@ -221,6 +221,7 @@ def test_a_small_request_overtakes_a_large_one_only_if_it_ends_in_time(queue):
     assert queue.status(too_long) == "BUILD"
 
 
+@pytest.mark.slow
 def test_no_request_that_does_not_wait_takes_a_promised_device(queue):
     shelved = queue.run("one")
     queue.act(shelved, "shelve")

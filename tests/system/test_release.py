@@ -164,6 +164,7 @@ def test_a_released_server_stays_released_through_other_operations(cloud):
     assert (guest.do("os-start"), len(guest.devices), allocated(guest)["MEMORY_MB"]) == ("ACTIVE", 5, 1024)
 
 
+@pytest.mark.slow
 def test_a_drain_moves_a_released_server_although_all_gpus_are_busy(cloud):
     guest = boot_and_release(cloud)
     Guest.boot(cloud, {"pci_passthrough:alias": "GPU:4"}, on="h2")
@@ -181,6 +182,7 @@ def test_an_unshelve_claims_the_whole_flavor(cloud):
     assert (guest.do("unshelve"), footprint(guest), len(guest.devices), guest.read()) == ("ACTIVE", "full", 3, guest.id)
 
 
+@pytest.mark.slow
 def test_a_port_that_was_attached_while_released_is_there_after_the_start(cloud):
     guest, port = boot_and_release(cloud), new_port(cloud)
     post(cloud, f"/compute/v2.1/servers/{guest.id}/os-interface", {"interfaceAttachment": {"port_id": port}})
@@ -240,6 +242,7 @@ def test_of_two_starts_at_once_only_one_gets_the_devices(cloud):
 
 
 @pytest.mark.parametrize("action", ["os-stop", "os-start"])
+@pytest.mark.slow
 def test_a_delete_during_a_release_or_a_start_leaves_nothing(cloud, action):
     guest = (
         boot_and_release(cloud, EVERYTHING) if action == "os-start" else Guest.boot(cloud, EVERYTHING | RELEASE_ON_STOP)

@@ -145,6 +145,7 @@ def test_a_server_on_a_volume_is_rescued_from_that_volumes_image(cloud):
     assert "--image" in message
 
 
+@pytest.mark.slow
 def test_a_released_server_is_rescued_without_a_gpu_while_others_have_them_all(cloud):
     guest = Guest.boot(cloud, RELEASES)
     guest.do("os-stop")

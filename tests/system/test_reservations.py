@@ -199,6 +199,7 @@ def test_a_reservation_for_a_server_is_that_servers_until_it_is_deleted(teams):
     assert teams.servers_in(reservation) == {colleagues}
 
 
+@pytest.mark.slow
 def test_a_later_reservation_does_not_follow_its_server_into_the_way_of_its_start(teams):
     server = teams.run(teams.flavor(gpus(1) | RELEASE))
     home = host_of(teams.cloud.show(server))
@@ -250,6 +251,7 @@ def test_quotas_count_overlapping_reservations_and_servers_that_stay(teams):
     assert teams.status(server) == "ACTIVE"
 
 
+@pytest.mark.slow
 def test_options_limit_members_and_input_is_checked(teams):
     flavor = teams.flavor(gpus(1))
     assert "max_duration_hours" in teams.refused(403, flavor, duration="8d")["message"]

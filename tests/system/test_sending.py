@@ -276,6 +276,7 @@ def test_a_refused_code_is_not_counted_and_an_unconfirmed_one_works(site, mail):
     assert site.ok("POST", f"{EMAIL}/confirm", {"code": mail.code(address_of("ana"))}, "ana")["email"]["enabled"]
 
 
+@pytest.mark.slow
 def test_a_refused_recipient_delays_no_other_and_is_given_up_after_a_day(site, mail):
     site.add_mail(mail, "ana", "bo")
     mail.unknown.add("ana@example.org")

@@ -326,6 +326,7 @@ def test_a_stop_by_a_colleague_or_by_the_guest_is_told_apart(machine):
     assert codes == ["stopped.unasked", "stopped.guest", "stopped.colleague"]
 
 
+@pytest.mark.slow
 def test_a_list_costs_no_statement_for_each_server(machine):
     def statements():
         seen = []
@@ -354,6 +355,7 @@ def test_a_list_costs_no_statement_for_each_server(machine):
     assert 0 < statements() <= few
 
 
+@pytest.mark.slow
 def test_a_failed_start_or_reboot_names_its_cause_and_ends_the_wait_of_a_client(launch, tmp_path):
     cloud = launch(ONE_MACHINE, reservation_settings(tmp_path))
     machine = Reader(cloud)

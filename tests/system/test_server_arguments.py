@@ -194,6 +194,7 @@ def test_a_colleague_or_an_admin_with_the_id_is_asked_first(site, enter, command
     assert actions(site, site.train) == before
 
 
+@pytest.mark.slow
 def test_yes_skips_the_question_of_every_command(site, enter):
     failed = site.boot(site.gpu, "ana", name="failed")["id"]
     for command in [*CHANGING, "stop {}", "delete {}"]:
@@ -213,6 +214,7 @@ def test_the_own_server_needs_no_question(enter):
     assert OWNER not in text
 
 
+@pytest.mark.slow
 def test_the_own_projects_server_comes_first(site, enter):
     theirs = site.run(site.plain, "ana", name="both")
     own = site.join(site.gpu, "admin", name="both", hints={"wait": "1h"})  # no command can connect to it
@@ -285,6 +287,7 @@ def test_advice_about_another_projects_server_gives_its_id(site, enter):
     assert f"`jetbridge start {site.train}`" in enter("change-flavor {} gpu.GPU", "train", answer=None)[1]
 
 
+@pytest.mark.slow
 def test_start_advises_ssh_only_within_the_project(site, enter):
     uuid = site.run(site.plain, "ana", name="shell")
     for user in ("ana", "ali", "admin"):

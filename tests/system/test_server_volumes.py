@@ -236,6 +236,7 @@ def test_a_server_boots_from_a_volume_and_takes_no_root_disk(cloud):
     assert root.read_in(boot(cloud, root.mapping(boot_index=0), image=False)) == "system"
 
 
+@pytest.mark.slow
 def test_a_boot_volume_brings_the_properties_of_its_image(cloud):
     body = {"disk_format": "raw", "container_format": "bare", "hw_disk_bus": "scsi", "hw_firmware_type": "uefi"}
     image = cloud.client.post(f"{cloud.url}/image/v2/images", json=body).json()["id"]

@@ -69,6 +69,7 @@ def test_a_detached_volume_has_a_fingerprint_and_is_restored_as_a_new_one(cloud)
     assert read_data(copy.file) == "newer"
 
 
+@pytest.mark.slow
 def test_a_server_is_restored_as_a_new_one_without_images(cloud):
     guest = Guest.boot(cloud, GPU, **{"OS-FLV-EXT-DATA:ephemeral": 1})
     write_data(guest.disk.with_name("ephemeral.qcow2"), "scratch")
@@ -91,6 +92,7 @@ def test_a_server_that_boots_from_a_volume_is_restored_as_a_new_one(cloud):
     cloud.update_resources(*copy.running_on)  # removes the upload
 
 
+@pytest.mark.slow
 def test_the_disks_follow_a_server_that_is_built_on_another_host(cloud):
     guest = Guest.boot(cloud, {})
 

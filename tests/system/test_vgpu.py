@@ -157,6 +157,7 @@ def test_one_card_boots_sixteen_servers_and_explains_the_next_refusal(cloud: Clo
             assert mdevs_of(live_xml(cloud, server)) == (uuid,)
 
 
+@pytest.mark.slow
 def test_cards_of_two_types_are_requested_by_class(cloud: Cloud) -> None:
     small, big = boot(cloud, "two", ONE_VGPU, 5), boot(cloud, "two", {"resources:CUSTOM_BIG": "1"}, 3)
     assert statuses(small) == ["ACTIVE"] * 4 + ["ERROR"]

@@ -168,6 +168,7 @@ def test_a_volume_that_was_detached_after_the_backup_is_not_deleted_with_its_ser
 
 
 @pytest.mark.all_in_one
+@pytest.mark.slow
 def test_a_restored_database_does_not_put_a_volume_into_two_guests_or_erase_it(cloud, tmp_path):
     first, second, third = (Guest.boot(cloud, {}) for _ in range(3))
     moved, spare = Volume.attached_with_marker(first, delete_on_termination=True), Volume.attached_with_marker(first)

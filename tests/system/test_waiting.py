@@ -55,6 +55,7 @@ def every_other_read(fault, after=None):
     return decide
 
 
+@pytest.mark.slow
 def test_a_wait_for_a_job_outlasts_a_503_at_each_read(site, proxy):
     proxy.fault = every_other_read("503")
     output = site.type("run", "train", "--url", proxy.url, "--wait", "--", "true")
@@ -118,6 +119,7 @@ def test_a_refused_job_gives_125_only_with_wait(site):
     site.type("run", "train", "--wait", "--queue", "soon", "--", "true", code=2)
 
 
+@pytest.mark.slow
 def test_an_action_is_not_judged_by_a_colleagues_later_request(site, proxy):
     guest = Guest(site.cloud, site.view("train")["id"])
     site.type("start", "train")
