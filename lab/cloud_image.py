@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import shutil
 from pathlib import Path
 from typing import Literal
 
 from lab.cache import LAB, built, fingerprint, run
+from lab.debian import CODENAMES
 
 USER = "debian"
 """The account that receives the server's SSH key."""
@@ -30,6 +32,18 @@ def cloud_image(kernel: Literal["cloud", "generic"] = "cloud", firmware: Literal
         run([pack, debian_root(), kernel, firmware], cwd=folder)
 
     return built(f"debian-{kernel}-{firmware}", fingerprint([BOOTSTRAP, pack]), build) / "debian.qcow2"
+
+
+def debian_13_image() -> Path:
+    """Return a qcow2 image of Debian 13, whichever release this machine runs."""
+    pack = LAB / "linux/pack"
+
+    def build(folder: Path) -> None:
+        run(["unshare", "--mount", BOOTSTRAP, folder / "source", CODENAMES[13]])
+        run([pack, folder / "source", "cloud", "bios"], cwd=folder)
+        shutil.rmtree(folder / "source")
+
+    return built("debian-13", fingerprint([BOOTSTRAP, pack]), build) / "debian.qcow2"
 
 
 def snapshot_image(folder: Path, hostname: str) -> Path:
