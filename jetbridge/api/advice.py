@@ -206,7 +206,7 @@ def _to_try(context: RequestContext, found: Sequence[Server]) -> set[str]:
 
 def _with_commands(conn: Connection, context: RequestContext, holder: _Holder, down_time: int) -> _Holder:
     server = holder.server
-    release, stop = f"`jetbridge release {server.uuid}`", f"`openstack server stop {server.uuid}`"
+    release, stop = f"`jetbridge stop {server.uuid}`", f"`openstack server stop {server.uuid}`"
     facts = admission.load(conn, server, down_time, for_copy=False)
     if not context.sees(server.project_id):
         return holder._replace(release=release) if is_offered("release", facts, SERVICE) else holder
@@ -217,7 +217,7 @@ def _with_commands(conn: Connection, context: RequestContext, holder: _Holder, d
     elif is_offered("stop", facts, caller) and releases_on_stop(server.flavor):
         holder = holder._replace(release=stop)
     elif is_offered("stop", facts, caller) and is_offered("release", stopped, caller):
-        holder = holder._replace(release=f"{stop} and then {release}")
+        holder = holder._replace(release=release)
     has_drive = any(is_drive(each.extra_info.get("class")) for each in pci_devices.of_instance(conn, server.uuid))
     if not has_drive and is_offered("shelve", facts, caller):  # a shelved server loses its drives
         holder = holder._replace(shelve=f"`openstack server shelve {server.uuid}`")
@@ -306,7 +306,7 @@ def _remedy(holder: _Holder, *, is_own: bool) -> str:
     if is_own:
         return f": free them with {commands}"
     if holder.release and _is_stopped(holder.server):  # that ends no work, and the command asks first
-        return f": free them with `jetbridge release {holder.server.uuid}`"
+        return f": free them with `jetbridge stop {holder.server.uuid}`"
     return ": ask its owner to free them"
 
 

@@ -140,11 +140,7 @@ PANELS = (
     ),
 )
 
-_HIDDEN = {
-    "package": "machine.package:package",  # only the package's scripts call it
-    "release": "member.start_stop:release",  # `stop` does this too
-    "unshelve": "member.start_stop:unshelve",  # and `start` this
-}
+_HIDDEN = {"package": "machine.package:package"}  # only the package's scripts call it
 
 _ALSO_REMOTE = ("doctor", "scan")
 """The commands in ``machine`` that only talk to the API if they are given --host."""

@@ -30,8 +30,5 @@ class ClientError(Exception):
         self.sentence = sentence
 
 
-NO_DURATIONS = "the service is too old for a stated duration. Leave it out, or ask an admin to upgrade the service"
-
-
 class ServiceBusy(ClientError):
     """The service, or a proxy in front of it, has answered that it cannot serve the request now."""

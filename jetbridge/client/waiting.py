@@ -175,7 +175,7 @@ def has_settled(server: ServerDetail, request_id: str | None = None) -> bool:
     """Return whether the server has no task, or none for this request."""
     if server["task_state"] is None:
         return True
-    unfinished = server.get("unfinished_requests")  # an older service does not name them
+    unfinished = server["unfinished_requests"]
     if request_id is None or not unfinished:
         return False
     return request_id not in unfinished
@@ -199,10 +199,9 @@ def _running(server: ServerDetail) -> ServerDetail:
 
 def failure(action: Mapping[str, Any]) -> ClientError | None:
     """Return the error of an entry of ``os-instance-actions``, or None if it has not failed."""
-    message = action["message"] or ""
-    if not action.get("jetbridge:failed", message.startswith("Error")):  # an older service has only the message
+    if not action.get("jetbridge:failed"):
         return None
-    detail = message.removeprefix("Error: ")
+    detail = (action["message"] or "").removeprefix("Error: ")
     if detail.endswith("..."):
         detail += f" See `jetbridge explain {action['instance_uuid']}`"
     return ClientError(detail, sentence=action.get("jetbridge:sentence"))

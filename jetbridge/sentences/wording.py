@@ -270,14 +270,14 @@ UNKNOWN = "Something has happened that this release cannot describe"
 REMEDIES = {
     "queue": Remedy(
         "[The server will wait in the queue.{unasked:if}|You can join the queue.]",
-        "jetbridge [unshelve{shelved:if}|start] {server:argument}[ --without-gpus{without_gpus:if}] --queue {wait}",
+        "jetbridge start {server:argument}[ --without-gpus{without_gpus:if}] --queue {wait}",
     ),
     "wait": Remedy("It starts by itself."),
     "state_duration": Remedy(
         _STARTS_NOW,
         "jetbridge deadline {server:argument} --for {duration}",
     ),
-    "start_for": Remedy(_STARTS_NOW, "jetbridge [unshelve{shelved:if}|start] {server:argument} --for {duration}"),
+    "start_for": Remedy(_STARTS_NOW, "jetbridge start {server:argument} --for {duration}"),
     "launch_for": Remedy(_STARTS_NOW),
     "job_for": Remedy("The job can start now if you submit it for at most {duration}."),
     "state_at_start": Remedy(
@@ -292,13 +292,13 @@ REMEDIES = {
     "cancel": Remedy("You can leave the queue.", "jetbridge queue --cancel {server:argument}"),
     "free_own": Remedy(
         "Your project's stopped server {holder}[, which belongs to {owner},] is in the way, and you can release it.",
-        "jetbridge release {holder:argument}",
+        "jetbridge stop {holder:argument}",
     ),
     "start": Remedy("You can start it again.", "jetbridge start {server:argument}"),
     "start_without_gpus": Remedy(
         "You can start the server without its GPUs.", "jetbridge start {server:argument} --without-gpus"
     ),
-    "unshelve": Remedy("You can start it again.", "jetbridge unshelve {server:argument}"),
+    "unshelve": Remedy("You can start it again.", "jetbridge start {server:argument}"),
     "unpause": Remedy("You can unpause it.", "openstack server unpause {server:argument}"),
     "unrescue": Remedy("You can end the rescue.", "jetbridge unrescue {server:argument}"),
     "unlock": Remedy("You can unlock it.", "openstack server unlock {server:argument}"),
@@ -308,7 +308,7 @@ REMEDIES = {
     "give_way": Remedy(
         "Leave your work as a job, or stop the server when you are done.", "jetbridge stop {server:argument}"
     ),
-    "release": Remedy("You can release it.", "jetbridge release {server:argument}"),
+    "release": Remedy("You can release it.", "jetbridge stop {server:argument}"),
     "stop_for_card": Remedy(
         "Save your work and stop the server. Its next start gets an equal card.", "jetbridge stop {server:argument}"
     ),
@@ -317,7 +317,7 @@ REMEDIES = {
         "jetbridge logs {server:argument}",
     ),
     "release_for_card": Remedy(
-        "Release the server. Its next start gets an equal card.", "jetbridge release {server:argument}"
+        "Release the server. Its next start gets an equal card.", "jetbridge stop {server:argument}"
     ),
     "delete": Remedy("You can delete it.", "jetbridge delete {server:argument}"),
     "recreate": Remedy(

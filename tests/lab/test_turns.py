@@ -112,7 +112,7 @@ def test_a_device_returns_to_its_guest_pci_address(cloud: Cloud, scenario: Scena
     for without_gpus in (True, False):
         cloud.sdk.compute.stop_server(guest.id)
         cloud.state_is(guest.id, "SHUTOFF")
-        cloud.jetbridge("release", guest.id)
+        cloud.jetbridge("stop", guest.id)
         cloud.jetbridge("start", guest.id, *(["--without-gpus"] if without_gpus else []))
         guest.wait_ready()
         assert len(guest.report().of("nic")) == (0 if without_gpus else 1)
@@ -133,7 +133,7 @@ def test_a_released_server_goes_from_one_device_to_two_on_the_same_disk(cloud: C
 
     cloud.sdk.compute.stop_server(guest.id)
     cloud.state_is(guest.id, "SHUTOFF")
-    cloud.jetbridge("release", guest.id)
+    cloud.jetbridge("stop", guest.id)
     cloud.jetbridge("change-flavor", guest.id, cloud.flavor("two-nics"))
     cloud.jetbridge("start", guest.id)
     guest.wait_ready()

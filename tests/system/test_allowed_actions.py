@@ -132,9 +132,9 @@ def test_a_server_that_found_no_host_can_only_be_deleted(queue):
 
 def test_a_server_with_an_ephemeral_disk_is_offered_a_release_in_place_of_shelving(queue):
     server = stopped(queue, "scratch")
-    assert f"jetbridge release {server}" in refusal(queue, server, "shelve")
+    assert f"jetbridge stop {server}" in refusal(queue, server, "shelve")
     advice = queue.refusal("one")
-    assert f"jetbridge release {server}" in advice
+    assert f"jetbridge stop {server}" in advice
     assert "server shelve" not in advice
 
 
@@ -142,7 +142,7 @@ def test_a_stopped_server_in_error_is_offered_a_release(queue):
     server = stopped(queue, "one")
     queue.act(server, "os-resetState", {"state": "error"})
     assert "release" in offered(queue, server)
-    assert f"jetbridge release {server}" in queue.fault(queue.boot("one")["id"])
+    assert f"jetbridge stop {server}" in queue.fault(queue.boot("one")["id"])
     queue.act(server, "jetbridge:release")
     queue.cloud.wait(server, "SHUTOFF")
     assert "release" not in offered(queue, server)
@@ -153,7 +153,7 @@ def test_a_start_beside_busy_gpus_is_withheld_and_its_advice_works(queue):
     assert dry_run(queue, server)["lacking_resources"] == ["start", "hard-reboot"]
     reason = refusal(queue, server, "start")
     assert f"jetbridge start --without-gpus {server}" in reason
-    assert f"`openstack server stop {holder}` and then `jetbridge release {holder}`" in reason
+    assert f"`jetbridge stop {holder}`" in reason
     queue.act(holder, "lock")
     assert holder not in refusal(queue, server, "start")
     assert "start-without-gpus" in offered(queue, server)

@@ -213,7 +213,7 @@ def test_a_duration_ends_with_a_shelve_or_a_cancelled_wait(site):
     site.cloud.wait(server, "SHELVED_OFFLOADED")
     assert site.deadline(server)["duration_seconds"] is None
     site.keep_a_gpu()
-    assert error_of(site.ask(server, "jetbridge:unshelve"))[2]["command"] == "jetbridge unshelve s --for 12h"
+    assert error_of(site.ask(server, "jetbridge:unshelve"))[2]["command"] == "jetbridge start s --for 12h"
     site.ask(server, "jetbridge:unshelve", duration="1d", **WAIT).raise_for_status()
     site.wait_queued(server)
     site.ok("DELETE", f"/jetbridge/v1/queue/{server}", user="ana")

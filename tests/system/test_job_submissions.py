@@ -117,7 +117,7 @@ def test_a_shelved_server_waits_for_its_turn_and_is_stopped_after_its_job(site):
     flavor = site.flavor(GPU)
     server, holder = site.shelved(flavor), site.run(flavor, "bo")
     refusal = site.submit(server, "true", wait="0")
-    assert (refusal.status_code, "jetbridge unshelve" in refusal.text) == (409, False)
+    assert (refusal.status_code, "jetbridge start" in refusal.text) == (409, False)
     assert site.submit(server, "true", stay=True).status_code == 400
     assert site.submit(server, "true", user="ali").status_code == 403
 

@@ -67,7 +67,7 @@ def test_explain_says_that_a_stopped_server_holds_up_the_queue(queue, command):
     assert "A stopped server of another project" in text
     assert "forgotten" not in text
     assert holder not in text
-    assert f"jetbridge release {holder}" in command("explain", server, user="admin")
+    assert f"jetbridge stop {holder}" in command("explain", server, user="admin")
 
 
 def test_a_refused_action_says_how_to_leave_the_queue_and_how_to_get_the_gpus_back(queue, command):

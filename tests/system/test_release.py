@@ -132,7 +132,7 @@ def test_actions_that_need_another_state_say_what_to_do(cloud):
     guest = Guest.boot(cloud, KINDS["pci"])
     assert f"jetbridge stop {guest.id}" in refusal(guest, RELEASE)
     guest.do("os-stop")
-    assert f"jetbridge release {guest.id}" in refusal(guest, WITHOUT_GPUS)
+    assert f"jetbridge stop {guest.id}" in refusal(guest, WITHOUT_GPUS)
 
 
 @pytest.mark.slow
@@ -219,15 +219,30 @@ def test_the_domain_of_a_released_server_cannot_take_its_old_device(cloud):
     assert (guest.wait_stable(), guest.do("os-stop"), footprint(guest)) == ("ACTIVE", "SHUTOFF", "disks_only")
 
 
-def test_the_commands_release_and_start(cloud, capsys):
+def test_stop_releases_a_server_that_is_off_and_start_claims_again(cloud, capsys):
     guest, url = Guest.boot(cloud, KINDS["pci"]), ["--url", cloud.url]
-    assert run(["release", guest.id, *url]) == 1
     guest.do("os-stop")
-    assert run(["release", "s", *url]) == run(["servers", *url]) == 0
+    for gone, advised in (("release", "stop"), ("unshelve", "start")):
+        assert (run([gone, "s", *url]), footprint(guest)) == (2, "full")
+        assert f"`jetbridge {advised} NAME`" in capsys.readouterr().err
+    assert run(["stop", "s", *url]) == run(["servers", *url]) == 0
     assert "stopped (released)" in capsys.readouterr().out
     assert run(["start", "s", "--without-gpus", "--json", *url]) == 0
     assert json.loads(capsys.readouterr().out)["footprint"] == "without_gpus"
-    assert run(["release", "no-such-server", *url]) == 3
+    assert run(["stop", "no-such-server", *url]) == 3
+
+
+@pytest.mark.parametrize("is_off", [False, True])
+def test_a_stop_without_waiting_frees_the_gpu_of_any_flavor_in_one_request(cloud, is_off):
+    guest = Guest.boot(cloud, KINDS["pci"])
+    if is_off:
+        guest.do("os-stop")
+    history = f"/servers/{guest.id}/os-instance-actions"
+    before = len(cloud.client.get(history).json()["instanceActions"])
+    for _ in range(2):  # the second finds nothing to do
+        assert run(["stop", guest.id, "--no-wait", "--url", cloud.url]) == 0
+        assert (guest.wait_stable(), footprint(guest), len(guest.devices)) == ("SHUTOFF", "disks_only", 0)
+    assert len(cloud.client.get(history).json()["instanceActions"]) == before + 1
 
 
 @pytest.mark.slow

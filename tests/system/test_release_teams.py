@@ -102,12 +102,12 @@ def test_a_refusal_names_a_colleague_and_no_command_that_stops_their_server(team
     act_and_wait(teams, holder, "os-stop")
     text = refusal(teams, server)
     assert "Server theirs of ali is stopped and still holds" in text
-    assert (f"jetbridge release {holder}" in text, "server shelve" in text) == (True, False)
+    assert (f"jetbridge stop {holder}" in text, "server shelve" in text) == (True, False)
     text = refusal(teams, server, user="ali")
-    assert [each in text for each in (f"jetbridge release {holder}", f"server shelve {holder}", "wait")] == [True] * 3
+    assert [each in text for each in (f"jetbridge stop {holder}", f"server shelve {holder}", "wait")] == [True] * 3
     act(teams, holder, "lock", {}, "admin").raise_for_status()
     assert holder not in refusal(teams, server), "a member may not release a locked server"
-    assert f"jetbridge release {holder}" in refusal(teams, server, user="admin")
+    assert f"jetbridge stop {holder}" in refusal(teams, server, user="admin")
 
 
 def test_a_member_learns_nothing_about_other_projects_and_gets_no_admin_commands(teams):
@@ -130,7 +130,7 @@ def test_a_member_learns_nothing_about_other_projects_and_gets_no_admin_commands
         assert [each for each in secrets if each in text] == []
         own = {f"jetbridge start --queue 7d {server}", f"jetbridge start --without-gpus {server}", "--hint wait=7d"}
         assert set(re.findall("`(.*?)`", text)) <= own
-    assert f"jetbridge release {holder['id']}" in teams.cloud.show(failed)["fault"]["message"]
+    assert f"jetbridge stop {holder['id']}" in teams.cloud.show(failed)["fault"]["message"]
 
 
 @pytest.mark.slow

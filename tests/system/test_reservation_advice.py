@@ -41,7 +41,7 @@ def test_freeing_a_server_in_a_reservation_is_advised_only_to_a_request_that_cou
 def test_a_release_is_not_advised_if_the_server_would_keep_the_missing_drive(lab):
     holder = lab.run(lab.flavor(WITH_DRIVE))
     assert "release" not in advice(lab, lab.flavor(WITH_DRIVE))
-    assert f"jetbridge release {holder}" in advice(lab, lab.flavor(gpus(1)))
+    assert f"jetbridge stop {holder}" in advice(lab, lab.flavor(gpus(1)))
 
 
 @pytest.mark.parametrize(("specs", "stops_with_it"), [({}, True), (limit("8h"), True), (limit("1h"), False)])

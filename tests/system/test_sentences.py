@@ -142,7 +142,7 @@ def test_a_stopped_server_of_the_same_project_is_offered_for_release(machine):
     server = machine.released(flavor)
     holder = machine.stop(machine.run(flavor, "ali", name="old"), "ali")
     sentence = machine.refused_action(server, "os-start")
-    assert sentence["command"] == "jetbridge release old"
+    assert sentence["command"] == "jetbridge stop old"
     assert "Your project" not in machine.ask(server, "os-start", user="admin").text
     machine.follow(sentence)
     machine.at_rest(holder)

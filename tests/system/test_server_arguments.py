@@ -42,14 +42,12 @@ CHANGING = [
     "load {} --postpone 1h",
     "queue --cancel {}",
     "rekey {} --key-name new",
-    "release {}",
     "rescue {}",
     "reservation create --server {} --duration 1h",
     "shares {} --add data",
     "shares {} --remove data",
     "start {}",
     "unrescue {}",
-    "unshelve {}",
     "upgrade-hardware {}",
 ]
 ALL = REFUSING + READING + CHANGING
@@ -281,8 +279,8 @@ def test_a_deleted_server_of_the_own_project_is_explained_first(site, enter):
 
 def test_advice_about_another_projects_server_gives_its_id(site, enter):
     holder = site.view("holder", "bo")["id"]
-    assert f"`jetbridge stop {holder}`" in enter("release {}", "holder", answer=None)[1]
-    assert "`jetbridge stop holder`" in enter("release {}", "holder", "bo")[1]
+    assert f"`jetbridge stop {holder}`" in enter("change-flavor {} gpu.GPU", "holder", answer=None)[1]
+    assert "`jetbridge stop holder`" in enter("change-flavor {} gpu.GPU", "holder", "bo")[1]
     assert f"`jetbridge start {site.train}" in enter("start {} --queue 0", "train", answer=None)[1]
     assert f"`jetbridge start {site.train}`" in enter("change-flavor {} gpu.GPU", "train", answer=None)[1]
 

@@ -40,7 +40,7 @@ def test_forbidding_waits_counts_the_requests_that_wait_on(machine):
 def test_an_admin_can_limit_a_server_whose_unshelve_waits(machine):
     server = machine.shelve(machine.run(machine.generated, name="train"))
     colleague = machine.run(machine.generated, "bo")
-    machine.command("unshelve", "train", "--queue", "2h", "--no-wait")
+    machine.command("start", "train", "--queue", "2h", "--no-wait")
     machine.wait_queued(server)
     machine.command("deadline", server, "--limit", "3h", user="admin")
     machine.remove(colleague)

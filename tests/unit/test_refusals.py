@@ -36,7 +36,7 @@ OWNER = Caller(lambda rule: not rule.endswith("show:host"), is_admin=False, may_
     ("action", "state", "command"),
     [
         ("release", VmState.ACTIVE, "jetbridge stop"),
-        ("change-flavor", VmState.STOPPED, "jetbridge release"),
+        ("change-flavor", VmState.STOPPED, "jetbridge stop"),
         ("pause", VmState.RESCUED, "jetbridge unrescue"),
     ],
 )

@@ -89,7 +89,6 @@ def test_a_name_that_cannot_be_typed_gets_no_command(name):
     assert Sentence.of("stopped.idle", server=name).command is None
 
 
-def test_a_failed_action_is_known_by_its_field_and_on_an_older_service_by_its_message():
+def test_a_failed_action_is_known_by_its_field():
     assert failure({"message": "Error rates are a note", "jetbridge:failed": False}) is None
-    assert failure({"message": None}) is None
-    assert text_of(failure({"message": "Error: no room"})) == "no room"
+    assert text_of(failure({"message": "Error: no room", "jetbridge:failed": True})) == "no room"

@@ -93,6 +93,14 @@ def _begin_workflow(name: str, request: str, call: Call, server_id: str, argumen
     return server_turns.power(call, server_id, name)
 
 
+def _stop_and_release(call: Call, server_id: str, argument: Any) -> Response:
+    """Stop the server, and release it whatever its flavor says. The caller needs the rules of both."""
+    no_argument("jetbridge:stop", argument)
+    server = find(call, server_id)
+    call.require(str(workflow.ACTIONS["release"].needs.rule), server.project_id, server.user_id)
+    return server_turns.power(call, server_id, "stop-and-release")
+
+
 def _force_delete(call: Call, server_id: str, argument: Any) -> Response:
     """Delete the server normally: deletes are never deferred, and work in every state."""
     servers.begin_delete(call, server_id, "force-delete")
@@ -173,6 +181,7 @@ Handler = Callable[[Call, str, Any], Response]
 HANDLERS: Mapping[str, Handler] = {
     "jetbridge:start": server_turns.start,
     "jetbridge:startOnHost": server_turns.start_on_host,
+    "jetbridge:stop": _stop_and_release,
     "reboot": _reboot,
     "forceDelete": _force_delete,
     "os-resetState": _reset_state,

@@ -89,7 +89,7 @@ def deadline(
     view = _changed(client, uuid, extend, duration, limit)
     if as_json:
         print_json(view)
-    elif view["deadline"] is None and view.get("duration_seconds"):  # the turn has not begun
+    elif view["deadline"] is None and view["duration_seconds"]:  # the turn has not begun
         _print_requested(client, view)
     else:
         _print_table(client, [view], empty=f"no time limit is running for server {server}")
@@ -141,7 +141,6 @@ def _changed(client: Client, uuid: str, extend: str | None, duration: str | None
     if limit is not None:
         return client.servers.set_time_limit(uuid, _unless_none(limit))
     if duration is not None:
-        durations.require_support(client, uuid, duration)
         return client.servers.set_duration(uuid, _unless_none(duration))
     if extend is not None:
         return client.servers.extend(uuid, extend)

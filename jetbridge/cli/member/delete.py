@@ -72,7 +72,7 @@ def remove(client: Client, uuid: str) -> None:
 
 
 def _name_owners_of_volumes(client: Client, uuid: str) -> None:
-    with suppress(CliError):  # the volumes may be in Cinder, and an earlier service lacks the route
+    with suppress(CliError):  # the volumes may be in Cinder
         for each in client.volumes.list(uuid):
             if not each["is_own"]:
                 watch.tell(cell(f"The volume {each['name'] or each['id']} belongs to {each['user']}."))

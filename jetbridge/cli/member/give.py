@@ -8,7 +8,7 @@ import typer
 
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json
-from jetbridge.cli.shared.own_servers import Others, Server, Yes, ask_to_continue, command_for, find, is_own
+from jetbridge.cli.shared.own_servers import Others, Server, Yes, ask_to_continue, command_for, find
 from jetbridge.cli.shared.service import Service, with_service
 
 
@@ -34,7 +34,7 @@ def give(
     """
     client = service.connect()
     before = find(client, server, Others.CHANGE, yes=True)
-    if not yes and not is_own(client, before):
+    if not yes and not before["is_own"]:
         client.servers.possible_owners(before["id"])  # refuses a colleague before the question
         ask_to_continue(f"{cell(before['user'])}'s server")
     owner = client.servers.give(before["id"], member)

@@ -13,7 +13,6 @@ from jetbridge.cli.shared.output import warn
 from jetbridge.reasons import counted
 
 if TYPE_CHECKING:
-    from jetbridge.client.api import Client
     from jetbridge.model.job_folder import JobFolder
     from jetbridge.views.jobs import JobDetail
 
@@ -42,10 +41,4 @@ def pack(path: Path | None, command: list[str] | None) -> JobFolder | None:
 
 
 def has_folder(job: JobDetail, folder: JobFolder | None) -> bool:
-    return job.get("folder") == ({"name": folder.name, "sha256": folder.sha256} if folder else None)
-
-
-def require_support(client: Client, folder: JobFolder | None) -> None:
-    """An earlier service would break off a large request, without a word about the cause."""
-    if folder is not None and "job_folder_bytes" not in client.launch.options():
-        raise CliError("the service is too old for --copy. Copy the files with scp, or ask an admin to upgrade it")
+    return job["folder"] == ({"name": folder.name, "sha256": folder.sha256} if folder else None)

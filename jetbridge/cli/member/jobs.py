@@ -78,8 +78,6 @@ def run(
     folder = job_copy.pack(copy, command)
     with job_result.own_failures_apart(wait):
         client, uuid = _connect(service, name, wait)
-        durations.require_support(client, uuid, duration)
-        job_copy.require_support(client, folder)
         request = job_submission.Request(name, command, queue, duration, stay, replace, yes, folder)
         with durations.advice_on_refusal(name, duration):
             job = job_submission.submit(service, client, uuid, request)
@@ -133,11 +131,8 @@ def logs(
 
 
 def _connect(service: Service, name: str, wait: bool) -> tuple[Client, str]:
-    """Return a client of a service that runs jobs, and the server's ID."""
+    """Return a client, and the server's ID."""
     client = service.connect()
     if wait:
         watch.outlast_outages(client)
-    uuid = resolve(client, name, Others.REFUSE).id
-    if "job" not in client.servers.show(uuid):
-        raise CliError("the service is too old to run jobs. Ask an admin to upgrade it")
-    return client, uuid
+    return client, resolve(client, name, Others.REFUSE).id

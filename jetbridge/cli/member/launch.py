@@ -239,7 +239,6 @@ def _check_waiting(request: _Request, *, wait: bool, no_wait: bool, until_runnin
 def _launch_job(client: Client, request: _Request, *, wait: bool, as_json: bool) -> None:
     if wait:
         watch.outlast_outages(client)
-    job_copy.require_support(client, request.folder)
     choices = Choices(client)
     if client.servers.ids_named(request.name):
         server = _existing(client, choices, request)
@@ -270,7 +269,7 @@ def _require_same_job(client: Client, server: ServerView, request: _Request) -> 
 def _restate(client: Client, server: ServerView, request: _Request) -> None:
     """Give the duration of a repeated command to the request that still waits. A turn that has begun keeps its end."""
     duration = request.duration
-    if duration is None or durations.stated_seconds(client, server["id"]) == parse_duration(duration):
+    if duration is None or client.servers.deadline(server["id"])["duration_seconds"] == parse_duration(duration):
         return
     if not is_waiting(server):
         command = f"{own_servers.command_for('deadline', request.name)} --for {shlex.quote(duration)}"
@@ -339,7 +338,7 @@ def _announce(flavor: LaunchFlavor, image: LaunchImage, storage: Storage, reques
 
 def _warn_of_image(choices: Choices, flavor: LaunchFlavor, image: LaunchImage, request: _Request) -> None:
     """Say that the image cannot run the GPU before the user waits for a turn."""
-    warnings = flavor.get("image_warnings", {})
+    warnings = flavor["image_warnings"]
     if image["id"] not in warnings or request.recipes.driver is False:
         return
     default = flavor["default_image"]

@@ -41,14 +41,14 @@ def list_servers(
     """
     client = service.connect()
     servers = sorted(own_servers.listed(client), key=lambda each: each["name"])
-    own = [each for each in servers if own_servers.is_own(client, each)]
+    own = [each for each in servers if each["is_own"]]
     servers = own if mine else servers
     limits = client.servers.deadlines(reserved=True)
     deadlines = {each["id"]: str(own_servers.stop_time(each)) for each in limits}
     if as_json:
         print_json([{**each, "state": state_of(each), "deadline": deadlines.get(each["id"])} for each in servers])
         return
-    has_jobs = any(each.get("job") for each in servers)
+    has_jobs = any(each["job"] for each in servers)
     rows = [
         (
             each["name"],
@@ -85,7 +85,7 @@ def state_and_next_step(server: ServerView, key: str) -> str:
 
 
 def _job_state(server: ServerView) -> str | None:
-    job = server.get("job")
+    job = server["job"]
     if not job:
         return None
     return f"failed ({job['exit_code']})" if job["state"] == "failed" else job["state"].replace("_", " ")

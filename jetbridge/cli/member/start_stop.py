@@ -1,4 +1,4 @@
-"""jetbridge stop, release, start and unshelve: give back a server's GPUs, and claim them again."""
+"""jetbridge stop and start: give back a server's GPUs, and claim them again."""
 
 from __future__ import annotations
 
@@ -34,11 +34,14 @@ Queue = Annotated[
 
 
 @with_service
-def stop(service: Service, name: own_servers.Name, as_json: Json = False, yes: Yes = False) -> None:
+def stop(
+    service: Service, name: own_servers.Name, no_wait: NoWait = False, as_json: Json = False, yes: Yes = False
+) -> None:
     """Shut a server down and give back its GPU.
 
     Its files stay, and `jetbridge start` brings it back. Programs that run in
     it are ended. If the server waits for a start, it leaves the queue.
+    A server that was shut down in another way gives back what it still holds.
     It asks first if that interrupts a job, or if the server is someone else's.
 
     [bold]Examples[/bold]
@@ -58,15 +61,28 @@ def stop(service: Service, name: own_servers.Name, as_json: Json = False, yes: Y
             _cancel_first_job(client, uuid, delete, as_json=as_json)
             return
         raise CliError(f"{cell(error.message)}. `{delete}` takes it out of the queue") from None
-    held = cell(own_servers.gpus_of(server)) or "CPUs and memory"
-    if is_off(server) and not holds_resources(server):
-        held = ""
+    if no_wait and not _is_released(server):
+        action = "jetbridge:release" if is_off(server) else "jetbridge:stop"
+        run_action(client, uuid, {action: None}, "is stopped", wait=False, as_json=as_json)
+    else:
+        _stop_and_report(client, server, name, has_job=has_job, as_json=as_json)
+
+
+def _is_released(server: ServerView) -> bool:
+    return is_off(server) and not holds_resources(server)
+
+
+def _stop_and_report(client: Client, server: ServerDetail, name: str, *, has_job: bool, as_json: bool) -> None:
+    uuid, was_off = server["id"], is_off(server)
+    held = "" if _is_released(server) else cell(own_servers.gpus_of(server)) or "CPUs and memory"
     reserved_until = client.servers.deadline(uuid)["reservation_end"]
     patience = "The server is shutting down. If you press Ctrl-C, repeat this command to be sure that its GPU is free."
     server = watch.Watcher(client, uuid, patience).shut_down(server)
     try:
         server = watch.Watcher(client, uuid).release(server)
     except CliError as error:
+        if was_off:
+            raise
         warn(f"the server still holds its {held}, so others cannot use that: {text_of(error)}")
     if as_json:
         print_json(server)
@@ -90,24 +106,6 @@ def _cancel_first_job(client: Client, uuid: str, delete: str, *, as_json: bool) 
         print_json(server)
     else:
         typer.echo(f"The job is cancelled. Server {cell(server['name'])} was never built, and `{delete}` removes it.")
-
-
-@with_service
-def release(service: Service, server: Server, no_wait: NoWait = False, as_json: Json = False, yes: Yes = False) -> None:
-    """Give back the GPUs, CPUs and memory of a stopped server.
-
-    It keeps its disks, addresses, TPM and passed drives. The next start claims
-    equivalent devices. A flavor with jetbridge:release_on_stop=true does this
-    at every stop, and `jetbridge stop` does it with any flavor.
-
-    [bold]Examples[/bold]
-
-      jetbridge release train
-    """
-
-    client = service.connect()
-    uuid = resolve(client, server, Others.CHANGE, yes=yes).id
-    run_action(client, uuid, {"jetbridge:release": None}, "is released", wait=not no_wait, as_json=as_json)
 
 
 @with_service
@@ -151,12 +149,11 @@ def start(
     client = service.connect()
     watch.outlast_outages(client)
     uuid, argument = resolve(client, server, Others.CHANGE, yes=yes)
-    durations.require_support(client, uuid, duration)
 
     def attempt(wait: str | None) -> ServerDetail:
         found = client.servers.show(uuid)
         action = _start_action(found, without_gpus=without_gpus, stay=stay, queue=wait, duration=duration)
-        if (job := found.get("job")) and job["state"] == "queued" and not without_gpus:
+        if (job := found["job"]) and job["state"] == "queued" and not without_gpus:
             note("the server has a job, and stops when that ends")
         if found["vm_state"] == "error":
             _prepare_restart(client, found, action, yes=yes)
@@ -218,10 +215,11 @@ def _offer_queue(client: Client, sentence: SentenceView | None) -> str | None:
 def _start_action(
     server: ServerView, *, without_gpus: bool, stay: bool, queue: str | None, duration: str | None
 ) -> dict[str, Any]:
+    turn = {"wait": queue, "duration": duration}
     if server["vm_state"] == SHELVED and not without_gpus and not stay:
-        return {"jetbridge:unshelve": _turn(queue, duration)}
+        return {"jetbridge:unshelve": turn}
     if (queue, duration) != (None, None):
-        return {"jetbridge:start": {"without_gpus": without_gpus, "stay": stay, **_turn(queue, duration)}}
+        return {"jetbridge:start": {"without_gpus": without_gpus, "stay": stay, **turn}}
     if stay:
         return {"jetbridge:startOnHost": {"without_gpus": without_gpus}}
     if without_gpus:
@@ -230,37 +228,6 @@ def _start_action(
     if server["vm_state"] == "error" and server["power_state"] != "RUNNING":
         return {"reboot": {"type": "HARD"}}
     return {"os-start": None}
-
-
-def _turn(queue: str | None, duration: str | None) -> dict[str, str | None]:
-    """An earlier service refuses the field ``duration``, even if it is null."""
-    return {"wait": queue} if duration is None else {"wait": queue, "duration": duration}
-
-
-@with_service
-def unshelve(
-    service: Service,
-    server: Server,
-    queue: Queue = None,
-    duration: durations.For = None,
-    no_wait: NoWait = False,
-    as_json: Json = False,
-    yes: Yes = False,
-) -> None:
-    """Start a shelved server. Unlike `openstack server unshelve`, this can ask to wait for devices.
-
-    [bold]Examples[/bold]
-
-      jetbridge unshelve train --queue 2d --no-wait
-    """
-
-    durations.check(duration)
-    client, action = service.connect(), {"jetbridge:unshelve": _turn(queue, duration)}
-    uuid = resolve(client, server, Others.CHANGE, yes=yes).id
-    durations.require_support(client, uuid, duration)
-    run_action(client, uuid, action, "runs", wait=not no_wait, as_json=as_json)
-    if no_wait:
-        durations.tell_of_shorter_turn(client, uuid)
 
 
 def run_action(

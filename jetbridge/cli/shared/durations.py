@@ -13,7 +13,6 @@ from jetbridge.cli.shared import watch
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.own_servers import command_for
 from jetbridge.cli.shared.sentences import said
-from jetbridge.client.errors import NO_DURATIONS
 from jetbridge.client.waiting import SHELVED
 
 if TYPE_CHECKING:
@@ -37,20 +36,6 @@ def check(duration: str | None) -> None:
 
     if duration is not None and parse_duration(duration) is None:
         raise CliError(f"invalid --for {duration!r}: write {DURATION_SYNTAX}", USAGE)
-
-
-def stated_seconds(client: Client, uuid: str) -> int | None:
-    """Return the duration of the server's turn. Raises ``CliError`` if the service knows no durations."""
-    view = client.servers.deadline(uuid)
-    if "duration_seconds" not in view:
-        raise CliError(NO_DURATIONS)
-    return view["duration_seconds"]
-
-
-def require_support(client: Client, uuid: str, duration: str | None) -> None:
-    """An earlier service would refuse the request too, but without naming the option."""
-    if duration is not None:
-        stated_seconds(client, uuid)
 
 
 def tell_of_shorter_turn(client: Client, uuid: str) -> None:

@@ -84,7 +84,7 @@ def require_consent(client: Client, uuids: list[str], *, yes: bool, job_effect: 
     With ``job_effect``, also name their jobs, and ask if one runs.
     """
     found = shown(client, uuids)
-    theirs = [each for each in found if not is_own(client, each)]
+    theirs = [each for each in found if not each["is_own"]]
     for each in theirs:
         _name_owner(each)
     ends_job = running_jobs.announce(found, job_effect)
@@ -147,16 +147,9 @@ def find(client: Client, key: str, others: Others = Others.REFUSE, *, yes: bool 
     return client.servers.show(resolve(client, key, others, yes=yes).id)
 
 
-def is_own(client: Client, server: ServerView) -> bool:
-    if (known := server.get("is_own")) is not None:
-        return known
-    session = client.console.session()  # the last release's service
-    return (server["user_id"], server["project_id"]) == (session["user_id"], session["project_id"])
-
-
 def may_log_in(client: Client, server: ServerView) -> bool:
     """Return whether to advise `jetbridge ssh`. The default policy refuses it across projects, even to an admin."""
-    return is_own(client, server) or server["project_id"] == client.console.session()["project_id"]
+    return server["is_own"] or server["project_id"] == client.console.session()["project_id"]
 
 
 def _is_id(client: Client, key: str) -> bool:
@@ -256,12 +249,12 @@ def holders_advice(client: Client, sentence: SentenceView | None) -> str:
     if not holders:
         return ""
     named = some([f"{each['name']} ({each['user']})" for each in holders])
-    return cell(f"In your project, the {gpu} is used by {named}. {_how_to_free(client, holders)}")
+    return cell(f"In your project, the {gpu} is used by {named}. {_how_to_free(holders)}")
 
 
-def _how_to_free(client: Client, holders: list[ServerView]) -> str:
+def _how_to_free(holders: list[ServerView]) -> str:
     without_job = [each for each in holders if not running_jobs.has_job(each)]
-    if own := [each["name"] for each in without_job if is_own(client, each)]:
+    if own := [each["name"] for each in without_job if each["is_own"]]:
         return f"`{command_for('stop', own[0])}` gives yours back."
     if without_job:
         return "Ask the owner if you need it sooner."

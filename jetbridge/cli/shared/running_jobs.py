@@ -25,7 +25,7 @@ NO_EFFECT = JobEffect()
 
 def has_job(server: ServerView) -> bool:
     """Return whether the server has a job that waits or runs."""
-    job = server.get("job")  # an older service has no jobs
+    job = server["job"]
     return job is not None and not job["ended"]
 
 
@@ -33,7 +33,7 @@ def announce(servers: Iterable[ServerView], effect: JobEffect = ENDS) -> bool:
     """Name the servers' jobs that the command would end. Return whether one of those runs, and so can lose work."""
     any_runs = False
     for server in servers:
-        job, name = server.get("job"), cell(server["name"])
+        job, name = server["job"], cell(server["name"])
         if job is None or job["ended"]:
             continue
         if job["state"] == "queued" and effect.waiting:

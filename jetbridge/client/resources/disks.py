@@ -35,11 +35,10 @@ class Disks(Resource):
             "server": server,
             "flavor": flavor,
             "to_host": to_host,
+            "released": released,
             "accept": list(accept),
             "dry_run": dry_run,
         }
-        if released:  # an earlier service refuses the field
-            body["released"] = True
         result: DiskRecovery = self._session.post(f"{V1}/disks/{segment(disk)}/recover", body)
         return result
 

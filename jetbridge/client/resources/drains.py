@@ -32,9 +32,7 @@ class Drains(Resource):
 
         With ``interrupt_jobs``, the drain waits for the end of each job whose ID is not listed.
         """
-        body: dict[str, object] = {"reason": reason, "moves": moves}
-        if interrupt_jobs is not None:  # an earlier service refuses the field
-            body["interrupt_jobs"] = interrupt_jobs
+        body = {"reason": reason, "moves": moves, "interrupt_jobs": interrupt_jobs}
         result: StartedDrain = self._session.post(f"{host_path(host)}/drain", body)
         return result["drain"]
 

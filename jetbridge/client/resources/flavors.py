@@ -54,8 +54,8 @@ class Flavors(Resource):
         return result["flavors"]
 
     def problems(self) -> list[FindingView]:
-        """Return why flavors cannot boot, or cannot use all GPUs at once. An earlier service reports none."""
-        return list(self._session.get_or_none(f"{V1}/flavor-problems", "problems") or ())
+        """Return why flavors cannot boot, or cannot use all GPUs at once."""
+        return list(self._session.get(f"{V1}/flavor-problems")["problems"])
 
     def resize(self, keys: Sequence[str] = (), *, dry_run: bool = False) -> FlavorSizes:
         """Size the generated flavors, or else those named, so that each GPU can run a server at once."""

@@ -77,8 +77,6 @@ class Images(Resource):
         script: ImageScript | None = None,
         drop_script: bool = False,
     ) -> ImagePublication:
-        body: dict[str, Any] = {"card": card, "driver": driver, "modules": modules}
-        if script or drop_script:  # an earlier service refuses these fields
-            body |= {"script": script, "drop_script": drop_script}
+        body = {"card": card, "driver": driver, "modules": modules, "script": script, "drop_script": drop_script}
         result: ImagePublication = self._session.post(f"{V1}/images/{segment(image_id)}/publish-prepared", body)
         return result

@@ -40,10 +40,8 @@ class Jobs(Resource):
         return self._post(uuid, command, folder, duration=duration, through_ssh=True)
 
     def _post(self, uuid: str, command: Sequence[str], folder: JobFolder | None, **options: object) -> SubmittedJob:
-        # An earlier service refuses a field that it does not know, even an empty one.
-        given = {name: value for name, value in options.items() if value is not None and value is not False}
         fields, query = job_request(command, folder)
-        result: SubmittedJob = self._session.post(_path(uuid), fields | given, query=query)
+        result: SubmittedJob = self._session.post(_path(uuid), fields | options, query=query)
         return result
 
     def show(self, uuid: str) -> JobDetail | None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from jetbridge.client.errors import NO_DURATIONS, ClientError
 from jetbridge.client.resources import V1, Resource
 
 if TYPE_CHECKING:
@@ -28,6 +27,4 @@ class Scheduler(Resource):
         given = {key: str(value) for key, value in optional.items() if value is not None}
         parameters: dict[str, str | list[str]] = {"flavor": flavor, "count": str(count), "share": list(shares), **given}
         result: DryRunResult = self._session.send("GET", f"{V1}/dry-run", parameters)
-        if duration is not None and "duration_seconds" not in result["dry_run"]:  # it has ignored the parameter
-            raise ClientError(NO_DURATIONS)
         return result["dry_run"]

@@ -108,8 +108,7 @@ class Servers(Resource):
     ) -> ServerDetail:
         """Start a stopped or shelved server. ``queue`` and ``duration`` are as for ``launch``."""
         name = "jetbridge:unshelve" if self.show(uuid)["vm_state"] == SHELVED else "jetbridge:start"
-        stated = {} if duration is None else {"duration": duration}
-        return self.run(uuid, {name: {"wait": queue, **stated}}, timeout=timeout)
+        return self.run(uuid, {name: {"wait": queue, "duration": duration}}, timeout=timeout)
 
     def stop(self, uuid: str, *, timeout: float | None = None) -> ServerDetail:
         """Take a server out of the queue, shut it down and give back its GPUs, as `jetbridge stop` does."""

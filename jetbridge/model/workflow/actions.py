@@ -83,11 +83,12 @@ def _start_for_job(server: Server) -> Action | None:
 
 _RUN_JOB = replace(_starts("start", rule=_JOB_RULE, host=Host.UP), runs_job=True, instead=_start_for_job)
 _RELEASE = _starts(STOP_AND_RELEASE, conditions=(needs.has_run, needs.has_host, needs.is_not_running))
+_RELEASING_STOP = Action(replace(POWER["stop"].needs, overlap=Overlap.NONE), states.STOP, STOP_AND_RELEASE)
 _STOP = _where(
     lambda server: (
         server.launched_at and (releases_on_stop(server.flavor) or server.is_released or server.has_open_job)
     ),
-    Action(replace(POWER["stop"].needs, overlap=Overlap.NONE), states.STOP, STOP_AND_RELEASE),
+    _RELEASING_STOP,
     _starts("stop"),
 )
 # A server that runs without its GPUs stays without them.
@@ -168,6 +169,9 @@ ACTIONS: Mapping[str, Action] = {
     SET_DURATION: Action(replace(AT_ANY_TIME, rule="jetbridge:servers:duration")),
     RUN_JOB_THROUGH_SSH: Action(Needs(rule=_JOB_RULE), states.RUN_JOB_THROUGH_SSH, runs_job=True),
     REPLACE_JOB: Action(replace(AT_ANY_TIME, rule=_JOB_RULE), states.REPLACE_JOB, runs_job=True),
+    "stop-and-release": replace(
+        _where(lambda server: server.launched_at, _RELEASING_STOP, _starts("stop")), requests=("jetbridge:stop",)
+    ),
     "edit": Action(AT_ANY_TIME),  # its metadata, security groups or volume attachments
     # A drain moves a server within the server's own start.
     "migrate-while-starting": Action(replace(WORKFLOWS["migration"].needs, overlap=Overlap.ANY)),

@@ -67,7 +67,7 @@ def test_an_action_sets_the_task_and_is_cast_to_the_host(
             {"os-start": None},
             VmState.SHELVED_OFFLOADED,
             None,
-            "vm_state shelved_offloaded. You can start it again: `jetbridge unshelve ID`",
+            "vm_state shelved_offloaded. You can start it again: `jetbridge start ID`",
         ),
         ({"os-stop": None}, VmState.RESIZED, None, "must be confirmed or reverted"),
         ({"os-stop": None}, VmState.BUILDING, TaskState.SPAWNING, "vm_state building"),

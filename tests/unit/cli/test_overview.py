@@ -39,10 +39,10 @@ def test_the_short_help_lists_at_most_forty_commands(capsys):
 
 
 def test_the_full_help_lists_every_command_once(capsys):
-    assert sorted(listed(capsys, "help")) == sorted(set(LazyCommands()) - {"package", "release", "unshelve"})
+    assert sorted(listed(capsys, "help")) == sorted(set(LazyCommands()) - {"package"})
 
 
-@pytest.mark.parametrize("words", [["start"], ["release"], ["user", "add"]], ids=" ".join)
+@pytest.mark.parametrize("words", [["start"], ["package"], ["user", "add"]], ids=" ".join)
 def test_help_explains_the_named_command(capsys, words):
     assert run(["help", *words]) == 0
     assert f"Usage: jetbridge {' '.join(words)} " in capsys.readouterr().out

@@ -6,7 +6,7 @@
 from tests.system.access.table import ADMIN, WRITE, J, Row, action
 
 ROWS = [
-    *(action(name, WRITE) for name in ("pause", "forceDelete", "shelve")),
+    *(action(name, WRITE) for name in ("pause", "forceDelete", "shelve", "jetbridge:stop")),
     *(action(name, WRITE, ok=409) for name in ("unpause", "unshelve", "confirmResize", "revertResize")),
     *(
         action(name, WRITE, ok=409)
