@@ -43,7 +43,15 @@ WEIGHTS = {
     for name in names.split()
 }
 """The actions that ``allowed-actions`` can offer. Those that few states allow have a high weight."""
-UNLISTED = {"lock": 0.3, "unlock": 5, "extend": 2, "old-hardware": 0.3, "to-uefi": 3, "to-bios": 3}
+UNLISTED = {
+    "lock": 0.3,
+    "unlock": 5,
+    "extend": 2,
+    "old-hardware": 0.3,
+    "to-uefi": 3,
+    "to-bios": 3,
+    "stop-and-release": 1,
+}
 """Further actions, for which any clear answer will do."""
 STARTS = ("start", "unshelve", "start-without-gpus")
 MOVE_STEPS = ("find-host", "schedule", "begin-move", *WORKFLOWS[MOVE_AND_START].steps)
@@ -56,6 +64,7 @@ BODIES = {
     "queue-unshelve": {"jetbridge:unshelve": {"wait": "2h"}},
     "start-on-host": {"jetbridge:startOnHost": None},
     "stop": {"os-stop": None},
+    "stop-and-release": {"jetbridge:stop": None},
     "release": {"jetbridge:release": None},
     "start-without-gpus": {"jetbridge:startWithoutGpus": None},
     "reboot": {"reboot": {"type": "SOFT"}},
@@ -77,17 +86,19 @@ COMMANDS = {
     "openstack server reboot --hard": "hard-reboot",
     "openstack server resize confirm": "confirm",
     "openstack server resize revert": "revert",
-    "jetbridge stop": "stop",
-    "jetbridge release": "release",
+    "jetbridge stop": "stop-and-release",
     "jetbridge start": "start",
     "jetbridge start --without-gpus": "start-without-gpus",
     "jetbridge start --queue 7d": "queue-start",
     "jetbridge start --without-gpus --queue 7d": "queue-start-without-gpus",
-    "jetbridge unshelve --queue 7d": "queue-unshelve",
     "jetbridge queue --cancel": "cancel",
 }
-_COMMAND = rf"({'|'.join(COMMANDS)}) ([0-9a-f-]{{36}})"
-_SUGGESTION = re.compile(rf"{_COMMAND}(?:` and then `{_COMMAND})?")
+_SENT_WHEN_OFF = {
+    ("jetbridge stop", "stopped"): "release",
+    ("jetbridge start", "shelved_offloaded"): "unshelve",
+    ("jetbridge start --queue 7d", "shelved_offloaded"): "queue-unshelve",
+}
+_SUGGESTION = re.compile(rf"({'|'.join(COMMANDS)}) ([0-9a-f-]{{36}})")
 _FLAGS_LAST = re.compile(r"( [0-9a-f-]{36})((?: --without-gpus| --queue 7d)+)")
 _PROMISED = (
     "promised to (a reservation|requests in the queue)|no host would have room for reservation"
@@ -283,16 +294,16 @@ class Members:
         text = _FLAGS_LAST.sub(r"\2\1", text)  # a sentence's command has its flags after the server
         if not (suggestions := _SUGGESTION.findall(text)):
             return
-        words = [each for each in rng.choice(suggestions) if each]
-        for command, uuid in zip(words[::2], words[1::2], strict=True):
-            self._properties.check()
-            server = Facts(self._cloud).servers[uuid]
-            response = self.perform(user, server, COMMANDS[command])
-            if '"refused.state"' in text and command == "jetbridge start" and '"remedy":"queue"' in response.text:
-                # A refusal for the server's state knows no free GPUs. The start then offers the queue, which must work.
-                response = self.perform(user, server, "queue-start")
-            assert response.is_success, f"`{command}` of {server} was suggested to {user}: {text}\n{response.text}"
-            self._counts["suggestions followed"] += 1
+        command, uuid = rng.choice(suggestions)
+        self._properties.check()
+        server = Facts(self._cloud).servers[uuid]
+        action = _SENT_WHEN_OFF.get((command, server.vm_state), COMMANDS[command])
+        response = self.perform(user, server, action)
+        if '"refused.state"' in text and command == "jetbridge start" and '"remedy":"queue"' in response.text:
+            # A refusal for the server's state knows no free GPUs. The start then offers the queue, which must work.
+            response = self.perform(user, server, f"queue-{action}")
+        assert response.is_success, f"`{command}` of {server} was suggested to {user}: {text}\n{response.text}"
+        self._counts["suggestions followed"] += 1
 
     def perform(self, user: str, server: Server, name: str, flavor: str | None = None) -> httpx.Response:
         """Send an action, and keep track of the data that it may destroy."""
