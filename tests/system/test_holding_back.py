@@ -2,7 +2,7 @@
 
 import pytest
 
-from jetbridge.reasons import Reason
+from tests import plug_in_page
 from tests.plain_words import jargon
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.system.moves import V100
@@ -219,23 +219,13 @@ def test_a_vgpu_request_does_not_wait_where_no_host_has_vgpus_but_does_for_a_dis
     site.join(site.flavor(gpus(1) | WAIT))
 
 
-class PowerCap:
-    """A plug-in that allows one server on a host, and none with more than 8 vCPUs."""
-
-    name = "PowerCapFilter"
-
-    def check(self, state, spec):
-        if state.running_servers or spec.flavor.vcpus > 8:
-            return Reason("power.cap", "the rack has no power to spare")
-        return None
-
-
 @pytest.mark.slow
 def test_a_plug_ins_rule_is_named_and_nothing_else_is_claimed(launch, tmp_path, monkeypatch):
     package = tmp_path / "power-1.dist-info"
     package.mkdir()
     (package / "METADATA").write_text("Metadata-Version: 2.1\nName: power\nVersion: 1\n")
-    (package / "entry_points.txt").write_text(f"[jetbridge.filters]\nPowerCapFilter = {__name__}:power_cap\n")
+    (package / "entry_points.txt").write_text("[jetbridge.filters]\nPowerCapFilter = power_cap:PowerCapFilter\n")
+    (tmp_path / "power_cap.py").write_text(plug_in_page.EXAMPLE)
     monkeypatch.syspath_prepend(tmp_path)
     filters = "ComputeFilter,PciPassthroughFilter,PowerCapFilter"
     site = Site(launch(two_models(enabled_filters=filters), with_users(tmp_path)))
@@ -243,7 +233,3 @@ def test_a_plug_ins_rule_is_named_and_nothing_else_is_claimed(launch, tmp_path, 
     assert never["text"].startswith("The rule power.cap does not allow the server on any host")
     site.run(site.flavor({}))
     assert site.refused(site.flavor(gpus(1)))["text"].startswith("The rule power.cap does not allow the server now.")
-
-
-def power_cap(settings):
-    return PowerCap()
