@@ -14,10 +14,11 @@ from jetbridge.accelerator.profile import request_groups
 from jetbridge.config.settings import Settings
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.host_state import ACCELERATOR, DeviceInventory, HostState
+from jetbridge.model.request_group import OWNER_TRAIT
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.device import DeviceType
 from jetbridge.pci.pool import Part, Pool, assembled
-from jetbridge.placement.groups import ACCELERATOR_TRAIT, OWNER_TRAIT, pci_groups
+from jetbridge.placement.groups import ACCELERATOR_TRAIT, pci_groups
 from jetbridge.placement.host_tree import server_resources
 from jetbridge.placement.names import resource_class_name
 from jetbridge.placement.records import ProviderSummary

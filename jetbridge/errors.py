@@ -334,10 +334,6 @@ class PortBindingFailed(JetbridgeError):
     template = "Port {port} could not be bound on host {host}: {reason}"
 
 
-class PortUpdateFailed(Invalid):
-    template = "Port {port} could not be updated: {reason}"
-
-
 class NetworkServiceFailed(ServiceUnavailable):
     """The Network service is unreachable or returned an error."""
 
@@ -360,10 +356,6 @@ class InterfaceAttachFailed(JetbridgeError):
 
 class AttachInterfaceNotSupported(Invalid):
     template = "Attaching this network interface to server {server} is not supported: {reason}"
-
-
-class InterfaceDetachFailed(Invalid):
-    template = "Failed to detach network interface from server {server}: {reason}"
 
 
 # --- accelerators -----------------------------------------------------------------------------

@@ -22,8 +22,8 @@ from pathlib import Path
 import pytest
 
 SUITES = ("tests/unit/", "tests/contract/", "tests/system/")
-WHOLE_PROJECT = ("reference", "released_interface", "manual_commands", "manual_structure", "sentences")
-"""The files of tests/unit that compare the whole package with the manual and the releases."""
+WHOLE_PROJECT = ("reference", "manual_commands", "manual_structure", "sentences")
+"""The files of tests/unit that compare the whole package with the manual."""
 SECONDS_PER_FILE = 2
 """Less than most files take. It only keeps pytest from collecting files that it would never reach."""
 IMPORT_WEIGHT, NAME_WEIGHT = 0.5, 0.5

@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from jetbridge.accelerator.device_spec import AcceleratorSpec, first_match
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.model.accelerator import Accelerator, AcceleratorCondition, AttachHandle, AttachType
-from jetbridge.model.accelerator import address_of as address_of
 from jetbridge.pci.address import PciAddress
 from jetbridge.pci.device_spec import Report
 

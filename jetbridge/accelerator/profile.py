@@ -9,8 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 
 from jetbridge.errors import Invalid
-from jetbridge.model.request_group import RequestGroup
-from jetbridge.placement.groups import OWNER_TRAIT
+from jetbridge.model.request_group import OWNER_TRAIT, RequestGroup
 from jetbridge.placement.names import is_resource_class, is_trait
 
 PROFILE = "accel:device_profile"

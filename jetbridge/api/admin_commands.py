@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from jetbridge.api import policy
 from jetbridge.model.context import RequestContext
+from jetbridge.policy import engine as policy_engine
 
 _COMMAND = (
     r"(?:jetbridge (?:devices|hosts|journey|scan|vgpu)"
@@ -16,7 +16,7 @@ _CLAUSE = re.compile(r"(?<=[.;]) ")
 
 
 def hide_admin_commands(context: RequestContext, text: str) -> str:
-    if not re.search(_COMMAND, text) or policy.allowed(context, "jetbridge:devices:list"):
+    if not re.search(_COMMAND, text) or policy_engine.allowed(context, "jetbridge:devices:list"):
         return text
     clauses = _CLAUSE.split(_IN_PARENTHESES.sub("", text))
     kept = [each for each in clauses if not re.search(_COMMAND, each)]

@@ -71,13 +71,14 @@ from jetbridge.api.jetbridge.nova_import import routes as nova_import
 from jetbridge.api.jetbridge.reassignment import routes as reassignment
 from jetbridge.api.jetbridge.recovery.routes import adoption, archives, backups, disks, imports, restores
 from jetbridge.api.metrics import routes as metrics
-from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
+from jetbridge.api.middleware.auth import AuthenticationMiddleware
 from jetbridge.api.middleware.guards import HostGuard
 from jetbridge.api.middleware.http import RequestMiddleware
 from jetbridge.api.network import routes as network
 from jetbridge.api.services import ApiServices
 from jetbridge.api.volume import routes as volume
 from jetbridge.db.tokens import StoredTokens
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.quota import objects
 from jetbridge.volume.embedded import EmbeddedVolumes
 

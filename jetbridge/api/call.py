@@ -16,6 +16,7 @@ from jetbridge.api.services import ApiServices
 from jetbridge.errors import Invalid
 from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.context import RequestContext
+from jetbridge.policy import engine as policy_engine
 
 
 @dataclass(frozen=True)
@@ -38,10 +39,10 @@ class Call:
         return self.version.minor >= minor
 
     def allowed(self, rule: str) -> bool:
-        return policy.allowed(self.context, rule)
+        return policy_engine.allowed(self.context, rule)
 
     def require(self, rule: str, project: str | None = None, user: str | None = None) -> None:
-        policy.require(self.context, rule, project, user)
+        policy_engine.require(self.context, rule, project, user)
 
     def with_rule(self, rule: str) -> Call:
         """Check the rule of an action, and return the call that the action's handler uses."""

@@ -13,13 +13,13 @@ from contextlib import contextmanager
 from dataclasses import replace
 from http import HTTPStatus
 
-from jetbridge.api import policy
 from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.db import compute_nodes, faults
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import FULL_DISK, Server
+from jetbridge.policy import engine as policy_engine
 
 logger = logging.getLogger(__name__)
 
@@ -35,7 +35,7 @@ def redact_hosts(hosts: Collection[str | None], text: str) -> str:
 def hidden_hosts(conn: Connection, context: RequestContext, texts: Iterable[str | None]) -> set[str]:
     """Return the host names in ``texts`` that the caller may not see."""
     words = {word for text in texts for word in _WORD.findall(text or "")}
-    if not words or policy.allowed(context, SHOW_HOST):
+    if not words or policy_engine.allowed(context, SHOW_HOST):
         return set()
     return compute_nodes.names_among(conn, words)
 
@@ -69,7 +69,7 @@ def redact_host_in_errors(context: RequestContext, host: str | None) -> Iterator
         yield
     except JetbridgeError as error:
         visible = redact_hosts({host}, error.message)
-        if visible != error.message and not policy.allowed(context, SHOW_HOST):
+        if visible != error.message and not policy_engine.allowed(context, SHOW_HOST):
             logger.warning("[%s] %s", context.request_id, error.message)
             error.message = visible
         raise

@@ -9,9 +9,8 @@ from fastapi import Depends, Request
 
 from jetbridge.errors import NotFound
 from jetbridge.model.context import RequestContext
-from jetbridge.policy.engine import allowed as allowed
-from jetbridge.policy.engine import require as require
-from jetbridge.policy.rules import RULES as RULES
+from jetbridge.policy.engine import require
+from jetbridge.policy.rules import RULES
 
 READ_METHODS = frozenset({"GET", "HEAD"})
 

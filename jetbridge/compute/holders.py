@@ -14,9 +14,7 @@ from jetbridge.model.claim import Role
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.connection import DomainInfo
-from jetbridge.virt.holders import RUNNING as RUNNING
-from jetbridge.virt.holders import Holders as Holders
-from jetbridge.virt.holders import read_holders
+from jetbridge.virt.holders import RUNNING, Holders, read_holders
 
 
 def known_servers(host: AgentHost, uuids: Iterable[str]) -> frozenset[str]:

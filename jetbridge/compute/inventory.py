@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from jetbridge.accelerator.ownership import check_one_owner
 from jetbridge.compute import layout_warnings, shares
 from jetbridge.compute.devices.base import DiscoversDevices, Scan, drivers_with
-from jetbridge.compute.holders import RUNNING, known_guests
+from jetbridge.compute.holders import known_guests
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.config.setting import MAX_INT
 from jetbridge.config.settings import Settings
@@ -29,6 +29,7 @@ from jetbridge.pci.nvlink import find_board
 from jetbridge.virt.bad_items import log_bad_item
 from jetbridge.virt.capabilities import HostResources, host_resources, max_vcpus
 from jetbridge.virt.guest.definition import memory_of
+from jetbridge.virt.holders import RUNNING
 from jetbridge.virt.host_traits import has_uefi, host_traits
 from jetbridge.virt.nodedev import host_report, parse_node_device
 from jetbridge.virt.vfio import iommu_address_bits

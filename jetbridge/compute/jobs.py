@@ -12,7 +12,6 @@ from functools import partial
 
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import FollowUp
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import jobs, operations, servers
 from jetbridge.db.connection import Connection
@@ -26,6 +25,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, TaskState
 from jetbridge.steps import evictions, workflows
 from jetbridge.steps.jobs import cause_of, record_change
+from jetbridge.virt.holders import RUNNING
 from jetbridge.virt.in_guest.recipe_script import GuestJob, recipe_script
 
 logger = logging.getLogger(__name__)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.numa.topology import GuestTopology, HostTopology
-from jetbridge.virt.guest.pci_layout import Facts
+from jetbridge.pci.guest_tree import Facts
 
 _SHARED_CPUS = GuestWarning(
     "dedicated-cpus-shared",

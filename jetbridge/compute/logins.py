@@ -8,13 +8,13 @@ from dataclasses import replace
 
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import FollowUp
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.login_offer import LoginOffer, LoginState, after_reading, describe
 from jetbridge.model.server import Server
+from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 

@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from jetbridge.compute import lost_volumes, signatures
-from jetbridge.compute.holders import RUNNING, uses_folder
+from jetbridge.compute.holders import uses_folder
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import (
     claims,
@@ -35,6 +35,7 @@ from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest.nics import all_macs
 from jetbridge.virt.guest.volumes import slots_of
+from jetbridge.virt.holders import RUNNING
 from jetbridge.virt.xml import parse_xml
 
 logger = logging.getLogger(__name__)

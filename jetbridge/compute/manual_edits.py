@@ -9,7 +9,6 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from jetbridge.compute.devices.base import AuditFinding, HostView
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions
 from jetbridge.errors import Conflict, DomainNotFound
@@ -20,6 +19,7 @@ from jetbridge.virt.guest import hostdevs_of, mdevs_of
 from jetbridge.virt.guest.manual import manual_edits
 from jetbridge.virt.guest.rescue import rescue_image_of
 from jetbridge.virt.guest.vacate import vacated
+from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 

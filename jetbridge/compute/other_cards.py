@@ -16,7 +16,6 @@ from dataclasses import replace
 
 from jetbridge.compute import card_exchange, quarantine, store
 from jetbridge.compute.devices.base import Card, HostTransaction, WithholdsUsedDevices, drivers_with
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions
 from jetbridge.db.connection import Connection
@@ -27,6 +26,7 @@ from jetbridge.model.timeouts import STILL_RUNNING
 from jetbridge.model.workflow import storing
 from jetbridge.pci.start_failures import MAX_ERROR_LENGTH, MAX_EXCHANGES, FailedStart, cards_to_avoid
 from jetbridge.steps.runner import StepRun
+from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 

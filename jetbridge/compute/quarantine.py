@@ -15,7 +15,6 @@ from functools import partial
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import ExchangesCards, FollowUp, HostTransaction, ReplacesDevices, drivers_with
 from jetbridge.compute.fitting import require_discovered
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import device_health, pci_devices
 from jetbridge.db.connection import Connection
@@ -27,6 +26,7 @@ from jetbridge.pci import health, start_failures
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.start_failures import FailedStart
 from jetbridge.pci.survey import Records
+from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 

@@ -10,10 +10,11 @@ from collections.abc import Iterator
 
 from jetbridge.compute import domain, store
 from jetbridge.compute.devices.base import AuditFinding, HostView
-from jetbridge.compute.holders import RUNNING, devices_of
+from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.model.claim import Claim, Role
 from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 

@@ -10,7 +10,6 @@ from contextlib import suppress
 
 from jetbridge.compute import ownership, store
 from jetbridge.compute.devices.base import HostView
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import servers
 from jetbridge.errors import DomainNotFound, HypervisorError, NotSupported
@@ -18,6 +17,7 @@ from jetbridge.model import states
 from jetbridge.model.disk import is_uuid
 from jetbridge.model.server import Server, VmState
 from jetbridge.virt.guest.rescue import rescue_image_of
+from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 

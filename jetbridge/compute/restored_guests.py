@@ -11,7 +11,7 @@ from functools import partial
 
 from jetbridge.compute import lost_disks, ownership, store
 from jetbridge.compute.devices.base import HostView
-from jetbridge.compute.holders import RUNNING, devices_of, uses_folder
+from jetbridge.compute.holders import devices_of, uses_folder
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import compute_nodes, device_health, restore_holds, used_devices, volumes
 from jetbridge.db.codec import flavor_to_json
@@ -28,6 +28,7 @@ from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest import hostdevs_of, mdevs_of
 from jetbridge.virt.guest.nics import all_macs
 from jetbridge.virt.guest.volumes import slots_of
+from jetbridge.virt.holders import RUNNING
 from jetbridge.virt.nodedev import parse_node_device
 from jetbridge.volume.slots import record_attached
 

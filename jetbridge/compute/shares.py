@@ -7,17 +7,17 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 
 from jetbridge.compute.devices.base import AuditFinding, HostView
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.config.settings import Settings
 from jetbridge.db import actions
 from jetbridge.errors import ComputeResourcesUnavailable, DomainNotFound, HypervisorError
-from jetbridge.identity.users import stable_id
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.share import SHARE_HINT, Share, requested_shares, usable
+from jetbridge.model.user import stable_id
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.guest.spec import Filesystem
+from jetbridge.virt.holders import RUNNING
 from jetbridge.virt.shares import LAUNCHERS
 
 logger = logging.getLogger(__name__)

@@ -13,7 +13,6 @@ from pydantic import TypeAdapter
 
 from jetbridge.compute import signatures
 from jetbridge.compute.devices.base import FollowUp
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import volume_copies, volume_places, volumes
 from jetbridge.db.connection import Connection
@@ -22,6 +21,7 @@ from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.volume import VolumeStatus
 from jetbridge.model.volume_copy import CopyRole
 from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.holders import RUNNING
 from jetbridge.virt.storage import HostPath
 from jetbridge.virt.xml import parse_xml
 from jetbridge.volume.embedded import visible

@@ -8,7 +8,7 @@ from pathlib import Path
 from oslo_config import types
 
 from jetbridge.config.service_options import ServiceUrl, service_options
-from jetbridge.config.setting import PEM, UserPath, choice, flag, integer, listed, settings_of, text
+from jetbridge.config.setting import PEM, UserPath, choice, flag, integer, listed, text
 
 KEYSTONE = "keystone_authtoken"
 
@@ -100,6 +100,3 @@ class AuthOptions:
         "YAML file that overrides policy rules. Changes apply without a restart.",
         "the path of a file",
     )
-
-
-SETTINGS = settings_of(AuthOptions)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from oslo_config import types
 
-from jetbridge.config.setting import MAX_INT, CpuSet, choice, flag, integer, number, settings_of, text
+from jetbridge.config.setting import MAX_INT, CpuSet, choice, flag, integer, number, text
 
 _MAX_RATIO = 10**9  # any capacity times this ratio fits in 64 bits
 _RATIO = f"a number from 0.01 to {_MAX_RATIO}, such as 1.5"
@@ -144,6 +144,3 @@ class ComputeOptions:
     console_ticket_seconds: int = integer(
         "[consoleauth]token_ttl", 600, "Seconds for which a console URL can open sessions."
     )
-
-
-SETTINGS = settings_of(ComputeOptions)

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from oslo_config import types
 
 from jetbridge.config.service_options import service_options
-from jetbridge.config.setting import flag, integer, listed, repeated, settings_of, text
+from jetbridge.config.setting import flag, integer, listed, repeated, text
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.pci.nvlink import GROUP_EXAMPLE, MODULES_EXAMPLE, parse_groups, parse_module_ids
 from jetbridge.pci.wiring import Partition
@@ -146,9 +146,6 @@ class DeviceOptions:
     cyborg_valid_interfaces: tuple[str, ...] = _CYBORG["valid_interfaces"]
     cyborg_cafile: str | None = _CYBORG["cafile"]
     cyborg_insecure: bool = _CYBORG["insecure"]
-
-
-SETTINGS = settings_of(DeviceOptions)
 
 
 def read_nvlink_options(settings: DeviceOptions) -> tuple[tuple[Partition, ...], dict[int, str]]:

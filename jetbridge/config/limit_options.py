@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from oslo_config import types
 
-from jetbridge.config.setting import MAX_INT, flag, integer, listed, settings_of
+from jetbridge.config.setting import MAX_INT, flag, integer, listed
 
 
 class _Network(types.String):
@@ -107,6 +107,3 @@ class LimitOptions:
         " reboot. `openstack port set --disable-port-security` exempts one port.",
         read_by_agent=True,
     )
-
-
-SETTINGS = settings_of(LimitOptions)

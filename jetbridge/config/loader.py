@@ -16,8 +16,7 @@ from oslo_config import cfg
 
 from jetbridge.config import options
 from jetbridge.config.dropped import dropped_findings
-from jetbridge.config.ini import OUR_FILES as OUR_FILES
-from jetbridge.config.ini import Entry, is_ours, read_entries
+from jetbridge.config.ini import OUR_FILES, Entry, is_ours, read_entries
 from jetbridge.config.named_sections import family_of, match_section_case
 from jetbridge.config.process_options import QUEUE_SETTINGS
 from jetbridge.config.references import References
@@ -44,9 +43,6 @@ SHARED_PATTERNS = ("mdev_*", "vgpu_*", "neutron_physnet_*")
 
 SHARE_WITHDRAWN = "config.share-withdrawn"
 """The one error that does not stop the start."""
-
-Sections = dict[str, dict[str, list[str]]]
-"""Values by section and option."""
 
 _Assigned = dict[str, tuple[Setting, list[Entry]]]
 """Each option that the files set, and its entries in ascending precedence, by the option's lower-case label."""

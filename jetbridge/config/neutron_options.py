@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from oslo_config import cfg, types
 
 from jetbridge.config.service_options import service_options
-from jetbridge.config.setting import declare, flag, integer, listed, settings_of, text
+from jetbridge.config.setting import declare, flag, integer, listed, text
 
 GROUP = "neutron"
 TUNNEL = "neutron_tunnel"
@@ -82,8 +82,6 @@ class NeutronOptions:
         read_by_agent=True,
     )
 
-
-SETTINGS = settings_of(NeutronOptions)
 
 NO_EFFECT = frozenset(
     (GROUP, name)

@@ -10,7 +10,6 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 
 from jetbridge.config import auth_options, neutron_options, process_options
-from jetbridge.config.setting import TRUTH as TRUTH
 from jetbridge.config.setting import Setting, settings_of
 from jetbridge.config.settings import Settings
 

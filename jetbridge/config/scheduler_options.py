@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from jetbridge.config.service_options import service_options
-from jetbridge.config.setting import Unset, flag, integer, listed, number, settings_of
+from jetbridge.config.setting import Unset, flag, integer, listed, number
 
 
 def _multiplier(kind: str, resource: str) -> float:
@@ -119,6 +119,3 @@ class SchedulerOptions:
     placement_valid_interfaces: tuple[str, ...] = _PLACEMENT["valid_interfaces"]
     placement_cafile: str | None = _PLACEMENT["cafile"]
     placement_insecure: bool = _PLACEMENT["insecure"]
-
-
-SETTINGS = settings_of(SchedulerOptions)

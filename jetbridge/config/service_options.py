@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 from oslo_config import types
 
-from jetbridge.config.setting import PEM, Setting, flag, listed, setting_of, text
+from jetbridge.config.setting import PEM, flag, listed, text
 
 AUTH_TYPE = (
     "Authentication method. password: log in to Keystone, whose catalog gives the URL unless endpoint_override is"
@@ -97,11 +97,3 @@ def service_options(
         flag(f"{section}insecure", False, "Skip TLS certificate verification."),
     ]
     return {field.metadata["setting"].name: field for field in fields}
-
-
-def service_settings(
-    group: str, *, endpoint: str, example: str, project_name: str, auth_type: str = AUTH_TYPE
-) -> tuple[Setting, ...]:
-    """Return the options of ``service_options``, for fields that have the section's name as a prefix."""
-    fields = service_options(group, endpoint=endpoint, example=example, project_name=project_name, auth_type=auth_type)
-    return tuple(setting_of(f"{group}_{name}", field) for name, field in fields.items())

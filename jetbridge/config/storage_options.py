@@ -8,7 +8,7 @@ from pathlib import Path
 from oslo_config import types
 
 from jetbridge.config.service_options import service_options
-from jetbridge.config.setting import UserPath, flag, integer, settings_of, text
+from jetbridge.config.setting import UserPath, flag, integer, text
 
 _GLANCE = service_options(
     "glance",
@@ -91,6 +91,3 @@ class StorageOptions:
         "an absolute path such as /var/lib/jetbridge/instances",
         type=types.String(regex=r"^/"),
     )
-
-
-SETTINGS = settings_of(StorageOptions)

@@ -17,7 +17,7 @@ from jetbridge.db import request_specs, servers, tables
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.codec import canonical, decoded, guest_topology_from_text, topology_to_text
 from jetbridge.db.connection import Connection
-from jetbridge.db.servers import ServerFilter
+from jetbridge.db.server_filter import ServerFilter
 from jetbridge.db.tables import claims
 from jetbridge.model.capacity import disk_gb
 from jetbridge.model.claim import Claim, Role

@@ -66,13 +66,6 @@ def of_node(conn: Connection, compute_node_id: int) -> list[ProviderRecord]:
     return [_record(row) for row in conn.execute(_OF_NODE, {"node": compute_node_id})]
 
 
-def named(conn: Connection, names: Collection[str]) -> list[ProviderRecord]:
-    """Return the providers with these names, including those of removed hosts."""
-    if not names:
-        return []
-    return [_record(row) for row in conn.execute(sa.select(placement_providers).where(_p.name.in_(list(names))))]
-
-
 def kinds_of_class(conn: Connection, resource_class: str) -> set[str]:
     """Return which of ``PCI`` and ``ACCELERATOR`` have inventory of this class."""
     return set(conn.execute(_KINDS_OF_CLASS, {"name": resource_class}).scalars())

@@ -49,7 +49,6 @@ COLUMNS: dict[str, sa.ColumnElement[Any]] = {
     **{name: sa.case((_t[name], 1), else_=0) for name in ("auto_disk_config", "config_drive", "locked")},
     "progress": sa.func.coalesce(_t.progress, 0),
 }
-SORT_KEYS = frozenset(COLUMNS)
 
 
 @dataclass(frozen=True)

@@ -29,9 +29,14 @@ from jetbridge.db.codec import (
 )
 from jetbridge.db.connection import is_writer
 from jetbridge.db.paging import EVERYTHING, Page, paged
-from jetbridge.db.server_filter import COLUMNS, conditions, in_task_states, matching, pattern_columns
-from jetbridge.db.server_filter import SORT_KEYS as SORT_KEYS
-from jetbridge.db.server_filter import ServerFilter as ServerFilter
+from jetbridge.db.server_filter import (
+    COLUMNS,
+    ServerFilter,
+    conditions,
+    in_task_states,
+    matching,
+    pattern_columns,
+)
 from jetbridge.db.tables import NOT_DELETED, claims, instance_extra, instances
 from jetbridge.errors import ServerNotFound
 from jetbridge.model.block_device import BlockDevice

@@ -21,9 +21,9 @@ from jetbridge.image.cache import CacheFolder
 from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.fabric_manager import FabricManager
-from jetbridge.virt.folders import IMAGE_CACHE
 from jetbridge.virt.helper import Helper
 from jetbridge.virt.read_ahead import BatchReader
+from jetbridge.virt.storage import IMAGE_CACHE
 from jetbridge.virt.switch import Switch
 
 

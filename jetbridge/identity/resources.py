@@ -11,7 +11,7 @@ from jetbridge.db import floating_ips, images, keypairs, owners, queue, reservat
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.gpus import Gpus, gpu_models
-from jetbridge.db.servers import ServerFilter
+from jetbridge.db.server_filter import ServerFilter
 from jetbridge.db.users import read_former_names
 from jetbridge.errors import NotFound
 from jetbridge.identity.overrides import Account

@@ -19,8 +19,7 @@ from jetbridge.errors import Invalid, InvalidConfiguration
 from jetbridge.files.textfile import NotText, read_text
 from jetbridge.model.application_credential import Delegation
 from jetbridge.model.context import ADMIN_ID, RequestContext
-from jetbridge.model.user import MIN_PASSWORD_CHARACTERS
-from jetbridge.model.user import stable_id as stable_id
+from jetbridge.model.user import MIN_PASSWORD_CHARACTERS, stable_id
 
 logger = logging.getLogger(__name__)
 

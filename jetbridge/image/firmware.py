@@ -5,7 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 from jetbridge.formats.boot_loaders import boot_loaders
-from jetbridge.model.firmware import PROPERTY as PROPERTY
 from jetbridge.model.firmware import EfiLoader, Firmware
 
 

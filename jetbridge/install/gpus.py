@@ -11,8 +11,7 @@ from dataclasses import dataclass
 
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import RELEASE_KEY
-from jetbridge.model.gpu_flavor import HostCards, gpu_flavor, larger_gpu_flavors
-from jetbridge.model.gpu_flavor import HostSize as HostSize
+from jetbridge.model.gpu_flavor import HostCards, HostSize, gpu_flavor, larger_gpu_flavors
 from jetbridge.pci.binding import Function
 from jetbridge.virt.scan import ScannedFunction, Suggestion
 

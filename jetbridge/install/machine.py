@@ -22,10 +22,10 @@ from jetbridge.db import flavors as flavor_rows
 from jetbridge.db import routed
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
-from jetbridge.install.gpus import HostSize
 from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWORK_UNIT, UNITS, PlannedFile
 from jetbridge.install.shipped import DEFAULT_STATE, program
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.gpu_flavor import HostSize
 from jetbridge.model.subnet_choice import free_subnet, overlap, parse_subnet
 from jetbridge.service.host_process import own_credential
 from jetbridge.service.statedir import DATABASE_NOTE, StateDir, make_state_dir

@@ -27,10 +27,11 @@ from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWO
 from jetbridge.install.shipped import shipped_files
 from jetbridge.service.statedir import DATABASE_NOTE
 from jetbridge.virt.disks import STORAGE_ID
-from jetbridge.virt.folders import IMAGE_CACHE, GuestFolders
+from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from jetbridge.virt.libvirt.disks import QcowDisks
 from jetbridge.virt.routed.store import Store
+from jetbridge.virt.storage import IMAGE_CACHE
 
 UNIT_NAMES = ("jetbridge.service", "jetbridge-helper.service", NETWORK_UNIT)
 _UUID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"

@@ -102,14 +102,8 @@ def is_offered(name: str, facts: Facts, caller: Caller) -> bool:
     return not (any(_objections(action, facts, caller)) or _futility(action, facts))
 
 
-def reason_to_withhold(name: str, facts: Facts, caller: Caller) -> str | None:
-    """Return why ``is_offered`` is false, or None."""
-    error = withholding(name, facts, caller)
-    return error.message if error else None
-
-
 def withholding(name: str, facts: Facts, caller: Caller) -> JetbridgeError | None:
-    """Like ``reason_to_withhold``, as an error with its sentence."""
+    """Return why ``is_offered`` is false, as an error with its sentence, or None."""
     action = resolve(name, facts.server)
     if error := refusal(action, facts, caller):
         return error

@@ -72,17 +72,6 @@ class Constraints:
     barriers: MoveBarriers | None = None  # set for a start that may move its server
     volumes: tuple[VolumePlace, ...] = ()  # the server's local volumes
     volume_rooms: Mapping[str, VolumeRoom] = field(default_factory=dict)  # by host; read only if it has such volumes
-    volume_hosts: Mapping[str, str | None] = field(default_factory=dict)
-    """For filter plug-ins: each host of ``volumes``, with one volume's ID. Given alone, it keeps the server there."""
-
-    def __post_init__(self) -> None:
-        if self.volumes:
-            hosts = {each.host: each.id for each in self.volumes if each.host is not None}
-            object.__setattr__(self, "volume_hosts", hosts)
-        elif self.volume_hosts:
-            places = (VolumePlace(id, 0, host, "it cannot move") for host, id in self.volume_hosts.items())
-            object.__setattr__(self, "volumes", tuple(places))
-
     origin: Origin = Origin()
     tolerated_platforms: frozenset[HostPlatform] = frozenset()  # on these, unusable GPUs are no reason for a refusal
     failed_hosts: frozenset[str] = frozenset()  # chosen last: a server failed there, and then started elsewhere

@@ -92,11 +92,6 @@ def copy_seconds(size: Measurement, source: HostStorage, target: HostStorage, *,
     return (disks + size.volume_bytes) / rate
 
 
-def retry_seconds(copy: float) -> float:
-    """A public name of earlier releases. Operations now avoid a failed host for ``host_search.EXCLUSION_PERIOD``."""
-    return max(3600, 10 * copy)
-
-
 def may_copy(
     hosts: Collection[str], running: Iterable[Collection[str]], ahead: Sequence[Collection[str]], limit: int
 ) -> bool:

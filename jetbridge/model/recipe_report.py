@@ -27,7 +27,6 @@ TARGETS, LICENCE = "targets", "licence"
 PYTHON = "python"
 """Is reported if the login user's shells, notebooks and jobs share a Python environment."""
 UNFINISHED = ("waiting", "running", "rebooting")
-GOOD = ("done", "no-gpu", "driver-removed")
 
 FIRST_LINE_WITHIN = timedelta(minutes=20)
 NEXT_LINE_WITHIN = timedelta(hours=1)
@@ -63,12 +62,6 @@ class RecipeReport:
         if not self.results:
             return not self.is_silent and now - self.changed_at < FIRST_LINE_WITHIN
         return any(code in UNFINISHED for code in self.results.values()) and now - self.changed_at < NEXT_LINE_WITHIN
-
-    def may_change(self, wanted: tuple[str, ...], now: datetime) -> bool:
-        """Return whether the recipes' results may still change. Only programs of earlier releases ask this."""
-        if not self.results:
-            return now - self.changed_at < NEXT_LINE_WITHIN
-        return COMPUTE in self.results or any(self.results.get(name) not in GOOD for name in (BOOT, *wanted))
 
     def to_json(self) -> dict[str, Any]:
         return {**asdict(self), "changed_at": self.changed_at.isoformat()}

@@ -111,13 +111,11 @@ _BY_DOMAIN_STATE = {
 }
 
 
-def observed(
-    server: Server, domain_state: str | None, *, task_ended: bool, full_disk: bool = False
-) -> tuple[VmState, PowerState]:
+def observed(server: Server, domain_state: str | None, *, task_ended: bool) -> tuple[VmState, PowerState]:
     """Return the states that follow from the domain's state, which is None if the domain is missing.
 
     A server stays in ERROR until its guest runs or a task on it ends. A paused or sleeping guest is PAUSED whatever
-    the cause, so ``full_disk`` makes no difference. A rescue ends when its guest stops.
+    the cause. A rescue ends when its guest stops.
     """
     vm_state, power_state = _BY_DOMAIN_STATE[domain_state]
     if server.vm_state is VmState.ERROR and vm_state is not VmState.ACTIVE and not task_ended:

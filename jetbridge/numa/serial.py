@@ -19,16 +19,6 @@ def topology_to_json(topology: HostTopology | GuestTopology) -> dict[str, Any]:
     return guest_topology_to_json(topology)
 
 
-def topology_from_json(data: Mapping[str, Any]) -> HostTopology | GuestTopology:
-    """Parse a host or guest topology. Raises ``ValueError`` for any other kind."""
-    kind = data.get("kind")
-    if kind == "host":
-        return host_topology_from_json(data)
-    if kind == "guest":
-        return guest_topology_from_json(data)
-    raise ValueError(f"kind={kind!r} of a stored topology: expected host or guest")
-
-
 def host_topology_to_json(topology: HostTopology) -> dict[str, Any]:
     return {"kind": "host", **to_json(topology)}
 

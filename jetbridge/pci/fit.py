@@ -31,7 +31,6 @@ __all__ = [
     "Choice",
     "PoolPick",
     "Refusal",
-    "acceptable",
     "effect",
     "explained",
     "fit",
@@ -198,14 +197,6 @@ def _clearly_fits(pools: Sequence[Pool], request: PciRequest) -> bool:
         ]
     )
     return usable >= request.count > 0
-
-
-def acceptable(
-    pools: Sequence[Pool], request: PciRequest, cells: AffinityCells | None = None
-) -> tuple[Pool, ...] | None:
-    """Return the pools that could serve the request on its own, or None if it does not fit."""
-    kept = _candidates_for(pools, request, cells)
-    return None if isinstance(kept, Refusal) else tuple(candidate.pool for candidate in kept)
 
 
 def _candidates_for(

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import NamedTuple
@@ -209,16 +208,3 @@ def suspect(host: str, address: str, error: str) -> Problem:
 
 def _enable_command(host: str, address: str) -> str:
     return f"`jetbridge devices enable {host} {address}`"
-
-
-# A public name of earlier releases. Jetbridge itself judges a card by outcome: see ``start_failures.py``.
-def faulty_devices_in(error: str, devices: Iterable[str]) -> list[str]:
-    """Return the PCI addresses or mdev UUIDs for which a start error is one of libvirt's and QEMU's device faults."""
-    faults = (
-        r"Unknown PCI header type '\d+' for device '{}'",
-        r"Unable to reset PCI device {}(?!.*devices on bus with)",
-        r"Failed to (read|restore) PCI config space for {}",
-        r"vfio {}: error getting device from group \d+: (Input/output error|No such device)",
-        r"vfio {}: (failed to read device config space|failed to add PCI capability|hardware reports invalid configuration)",
-    )
-    return [device for device in devices if any(re.search(fault.format(re.escape(device)), error) for fault in faults)]

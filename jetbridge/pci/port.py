@@ -37,9 +37,6 @@ ACCELERATOR_VNICS = frozenset({VnicType.ACCELERATOR_DIRECT, VnicType.ACCELERATOR
 DEVICE_VNICS = frozenset(VnicType) - ACCELERATOR_VNICS - {VnicType.NORMAL}
 """VNIC types that take one device from a PCI pool."""
 
-PASSED_THROUGH = frozenset({VnicType.DIRECT, VnicType.DIRECT_PHYSICAL, VnicType.REMOTE_MANAGED})
-"""VNIC types whose function the guest drives through VFIO."""
-
 UNBOUND_KEYS = (
     "pci_vendor_info",
     "pci_slot",

@@ -143,11 +143,6 @@ def mark_unknown(devices: Iterable[PciDevice]) -> tuple[PciDevice, ...]:
     return tuple(replace(device, condition=Condition.UNKNOWN) for device in devices if device.condition is Condition.OK)
 
 
-def mark_known(devices: Iterable[PciDevice]) -> tuple[PciDevice, ...]:
-    """Undo ``mark_unknown`` for devices that a probe has just confirmed."""
-    return tuple(replace(device, condition=Condition.OK) for device in devices if device.condition is Condition.UNKNOWN)
-
-
 def _matched(
     reports: Iterable[Report], specs: Sequence[DeviceSpec]
 ) -> tuple[dict[str, Report], dict[str, tuple[Report, DeviceSpec]], tuple[str, ...]]:

@@ -10,8 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from jetbridge.errors import Invalid
-from jetbridge.model.request_group import OWNER_TRAIT as OWNER_TRAIT
-from jetbridge.model.request_group import RequestGroup
+from jetbridge.model.request_group import OWNER_TRAIT, RequestGroup
 from jetbridge.pci.request import PciRequest, ProviderChoice
 from jetbridge.placement.names import is_resource_class, is_trait, resource_class_name, trait_names
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from jetbridge.model.capacity import disk_gb
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.provider import Inventory, Provider
+from jetbridge.model.request_group import OWNER_TRAIT
 from jetbridge.numa.topology import GuestTopology, HostTopology
-from jetbridge.placement.groups import OWNER_TRAIT
 from jetbridge.placement.host_traits import COMMON_HOST_TRAITS
 
 

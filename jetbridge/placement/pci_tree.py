@@ -17,10 +17,10 @@ from jetbridge.errors import (
     PlacementPciMixedTraitsException,
 )
 from jetbridge.model.provider import Inventory, ObservedProvider, Provider
+from jetbridge.model.request_group import OWNER_TRAIT
 from jetbridge.pci.device import GONE, VIRTUAL, PciDevice
 from jetbridge.pci.device_spec import DeviceSpec, first_match
 from jetbridge.pci.used import CLEANED, MARK, USED
-from jetbridge.placement.groups import OWNER_TRAIT
 from jetbridge.placement.names import resource_class_name, trait_names
 
 MANAGED = "COMPUTE_MANAGED_PCI_DEVICE"

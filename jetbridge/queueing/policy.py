@@ -24,8 +24,7 @@ from jetbridge.queueing.protection import overtaken_requests
 from jetbridge.queueing.slots import usable_from
 from jetbridge.queueing.state import Demand, Holder, Need, Request, State
 from jetbridge.queueing.timetable import Slot, Timetable
-from jetbridge.queueing.waits import list_waits, wait_cause
-from jetbridge.queueing.waits import shortage as shortage
+from jetbridge.queueing.waits import list_waits, shortage, wait_cause
 
 # --- the waiting requests ---
 

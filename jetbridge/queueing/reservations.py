@@ -16,9 +16,10 @@ from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Cause, Grant, ReservationPlacement
 from jetbridge.queueing.entries import UNDATED, Booking
 from jetbridge.queueing.planner import Planner
-from jetbridge.queueing.policy import shortage, with_promises
+from jetbridge.queueing.policy import with_promises
 from jetbridge.queueing.state import Reservation, State
 from jetbridge.queueing.timetable import Timetable
+from jetbridge.queueing.waits import shortage
 
 
 def grant(state: State, wanted: Reservation, count: int) -> Grant:

@@ -7,12 +7,12 @@ from collections.abc import Container, Iterable, Sequence
 from typing import NamedTuple
 
 from jetbridge.model.host_state import DeviceClass, DeviceInventory, HostState
-from jetbridge.model.request_group import RequestGroup
+from jetbridge.model.request_group import OWNER_TRAIT, RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.device import VIRTUAL
 from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pool import Pool
-from jetbridge.placement.groups import OWNER_TRAIT, OWNERS, SIZES, groups_of, without_accelerators
+from jetbridge.placement.groups import OWNERS, SIZES, groups_of, without_accelerators
 from jetbridge.placement.names import resource_class_name
 
 

@@ -13,8 +13,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from jetbridge.model.host_state import ACCELERATOR, DeviceInventory
+from jetbridge.model.request_group import OWNER_TRAIT
 from jetbridge.placement.client import PlacementClient
-from jetbridge.placement.groups import OWNER_TRAIT
 from jetbridge.placement.records import ProviderSummary
 from jetbridge.placement.snapshot import ProviderTrees
 

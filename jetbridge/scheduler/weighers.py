@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from jetbridge.config.setting import Unset
 from jetbridge.config.settings import Settings
+from jetbridge.model.capacity import numa_limits
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import GroupPolicy
@@ -19,7 +20,6 @@ from jetbridge.numa.fit import ServerFit, fit_server
 from jetbridge.pci.fit import effect
 from jetbridge.pci.request import ProviderChoice
 from jetbridge.scheduler.devices import DeviceCount, DeviceMatcher, all_devices, device_groups, is_auxiliary
-from jetbridge.scheduler.filters.numa import numa_limits
 
 MAX_COUNTED = 99
 """Free device counts are capped at this value, so hosts with more rank equally."""

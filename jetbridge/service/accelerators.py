@@ -14,12 +14,14 @@ from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.service import SERVICE_ROLE, AcceleratorService, BoundEvent
 from jetbridge.accelerator.session import GROUP, embedded_adapter, external_adapter
 from jetbridge.api.app import create_accelerator_app
-from jetbridge.api.middleware.auth import Authenticator, PasswordEntry, Principal, stable_id
 from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
+from jetbridge.identity.authenticator import Authenticator
+from jetbridge.identity.users import PasswordEntry, Principal
 from jetbridge.journey.spans import HopTracer
 from jetbridge.model.context import RequestContext
+from jetbridge.model.user import stable_id
 from jetbridge.rpc.bus import Bus
 from jetbridge.service.http import HttpServer
 

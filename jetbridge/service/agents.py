@@ -48,9 +48,8 @@ from jetbridge.steps.observer import Observer
 from jetbridge.virt.cleaner import Cleaner
 from jetbridge.virt.connection import HostFiles, HypervisorConnection
 from jetbridge.virt.fabric_manager import FabricManager
-from jetbridge.virt.folders import IMAGE_CACHE
 from jetbridge.virt.helper import Helper
-from jetbridge.virt.storage import ImageFiles
+from jetbridge.virt.storage import IMAGE_CACHE, ImageFiles
 from jetbridge.virt.switch import Switch
 
 logger = logging.getLogger(__name__)

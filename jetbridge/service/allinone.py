@@ -5,7 +5,6 @@ from __future__ import annotations
 import logging
 from pathlib import Path
 
-from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.middleware.guards import check_listen
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.sessions import is_configured
@@ -13,6 +12,7 @@ from jetbridge.config.settings import Settings, naming_origin
 from jetbridge.db import host_credentials, hosts, services
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.events import EventSink, no_events
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.placement.session import GROUP as PLACEMENT
@@ -62,9 +62,6 @@ class AllInOne(Process):
         self._port = port
         self._placement_port = placement_port
         self._spawn = spawn
-
-    def settle_down(self) -> None:
-        """Do nothing. Kept for programs written against the first release."""
 
     def _start(self) -> str:
         settings = self.settings

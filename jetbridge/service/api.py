@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.middleware.guards import check_listen
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings, naming_origin
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.events import EventSink, no_events
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.service.http import Certificate, HttpServer

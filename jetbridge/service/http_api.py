@@ -7,10 +7,10 @@ from collections.abc import Callable
 
 from jetbridge.api.admin_notices import FaultWatch
 from jetbridge.api.app import create_app
-from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.services import ApiServices
 from jetbridge.config.sessions import is_configured
 from jetbridge.files.backup_notes import BackupNotes
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.identity.limits import UnifiedLimits
 from jetbridge.image.client import GROUP as GLANCE
 from jetbridge.image.client import ImageClient

@@ -13,10 +13,10 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Protocol
 
-from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.config.settings import Settings
 from jetbridge.db.sqlite_file import checkpoint, prepare
 from jetbridge.errors import DatabaseUnusable, JetbridgeError
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.service.http import bind_socket, reachable_at
 from jetbridge.service.placement_config import ChildConfig
 from jetbridge.service.statedir import owner_only

@@ -19,11 +19,13 @@ from pathlib import Path
 
 import waitress.server
 
-from jetbridge.api.middleware.auth import Authenticator, basic_credentials, parse_user
+from jetbridge.api.middleware.auth import basic_credentials
 from jetbridge.api.middleware.guards import is_loopback, refusal_reason
 from jetbridge.db.engine import Database
 from jetbridge.errors import InvalidConfiguration, Unauthorized
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.identity.throttle import LoginThrottle
+from jetbridge.identity.users import parse_user
 from jetbridge.placement.application import Application, load_application
 from jetbridge.placement.auth import AuthMiddleware, Caller
 from jetbridge.service.logs import LogFile

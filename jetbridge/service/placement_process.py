@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.api.middleware.guards import check_listen
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.service.placement import EmbeddedPlacement, spawn_process
 from jetbridge.service.process import Process
 

@@ -49,8 +49,8 @@ from jetbridge.journey.tracing import Tracing
 from jetbridge.model.events import EventSink, no_events
 from jetbridge.model.span import Span
 from jetbridge.network.embedded import EmbeddedPorts
-from jetbridge.network.neutron import GROUP as NEUTRON
 from jetbridge.network.neutron import NeutronPorts
+from jetbridge.network.neutron_client import GROUP as NEUTRON
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import Endpoint, placement_adapter
 from jetbridge.placement.transport import Transport

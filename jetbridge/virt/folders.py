@@ -14,8 +14,7 @@ from jetbridge.errors import HypervisorError
 from jetbridge.files.durable import sync
 from jetbridge.files.space import measure, same_file_system
 from jetbridge.model.space import Space
-from jetbridge.virt.storage import IMAGE_CACHE as IMAGE_CACHE
-from jetbridge.virt.storage import HostPath
+from jetbridge.virt.storage import IMAGE_CACHE, HostPath
 
 OWNER_FILE = "owner"
 NOTE_FILE = ".server.json"

@@ -18,21 +18,7 @@ from jetbridge.reasons import some
 from jetbridge.virt.bad_items import log_bad_item
 from jetbridge.virt.children import PCI_DEVICES, netdev_of, vdpa_devices
 from jetbridge.virt.connection import HostFiles
-from jetbridge.virt.nodedev_types import (
-    Mdev as Mdev,
-)
-from jetbridge.virt.nodedev_types import (
-    MdevType as MdevType,
-)
-from jetbridge.virt.nodedev_types import (
-    NetInterface as NetInterface,
-)
-from jetbridge.virt.nodedev_types import (
-    NodeDevice as NodeDevice,
-)
-from jetbridge.virt.nodedev_types import (
-    PciFunction as PciFunction,
-)
+from jetbridge.virt.nodedev_types import Mdev, MdevType, NetInterface, NodeDevice, PciFunction
 from jetbridge.virt.read_ahead import read_ahead
 from jetbridge.virt.xml import Element, child_text, parse_xml
 

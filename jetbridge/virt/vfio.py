@@ -5,8 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from jetbridge.pci.iommu import blocking_members as blocking_members
-from jetbridge.pci.iommu import blocks_group as blocks_group
 from jetbridge.virt.connection import HostFiles
 
 _IOMMU = "/sys/class/iommu"

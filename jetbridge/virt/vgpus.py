@@ -13,7 +13,8 @@ from jetbridge.mdev.values import HostVgpus, Instance, Kind, Offer, Parent
 from jetbridge.pci.device import DeviceType
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.connection import HostFiles
-from jetbridge.virt.nodedev import NodeDevice, PciFunction, parse_node_device
+from jetbridge.virt.nodedev import parse_node_device
+from jetbridge.virt.nodedev_types import NodeDevice, PciFunction
 from jetbridge.virt.read_ahead import read_ahead
 
 MDEV_BUS = "/sys/class/mdev_bus"

@@ -2,9 +2,9 @@
 
 from playwright.sync_api import expect
 
-from jetbridge.virt.guest import hostdev_xml
 from tests.console.conftest import cloud_with_users
 from tests.console.steps import boot_as, check_layout, link, server_row, sign_in
+from tests.device_xml import hostdev_xml
 from tests.system.cloud import fleet, gpu, host
 from tests.system.loads import REPORTS, Loads, state_line
 from tests.system.queues import gpus

@@ -19,8 +19,9 @@ import pytest
 
 from jetbridge.errors import DomainNotFound, HypervisorError, HypervisorUnavailable
 from jetbridge.virt.connection import DiskRequest, HypervisorConnection, HypervisorEvent
-from jetbridge.virt.guest import GuestSpec, build_domain, hostdev_xml, hostdevs_of, parse_domain, uses_nvram
+from jetbridge.virt.guest import GuestSpec, build_domain, hostdevs_of, parse_domain, uses_nvram
 from jetbridge.virt.libvirt import LibvirtConnection, LocalHostFiles
+from tests.device_xml import hostdev_xml
 from tests.unit.virt.guests import golden_cases
 
 URI = "test:///default"

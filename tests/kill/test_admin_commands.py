@@ -5,8 +5,8 @@ import json
 import pytest
 
 from jetbridge.api.compute.keypairs import generate
-from jetbridge.api.middleware.auth import stable_id
 from jetbridge.cli.main import run
+from jetbridge.model.user import stable_id
 from tests.system.child import KillableCloud, KillPoint
 from tests.system.cloud import fleet, gpu, host
 from tests.system.nova_source import NovaSource

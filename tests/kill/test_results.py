@@ -8,8 +8,8 @@ from contextlib import contextmanager, suppress
 import httpx
 import pytest
 
+from jetbridge.model.network import network_id
 from jetbridge.model.workflow import WORKFLOWS
-from jetbridge.network.embedded import network_id
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.kill.joined import Fault, KillableJoinedCloud

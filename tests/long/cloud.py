@@ -14,9 +14,9 @@ from pathlib import Path
 import bcrypt
 import httpx
 
-from jetbridge.api.middleware.auth import stable_id
 from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
+from jetbridge.model.user import stable_id
 from jetbridge.virt.simulated.rules import Refused
 from tests.long.fleet import ADMIN, HOSTS, PASSWORD, PROJECTS, Site
 from tests.simulation.cloud import SimulatedCloud

@@ -10,8 +10,8 @@ from datetime import timedelta
 from itertools import product
 from typing import NamedTuple
 
-from jetbridge.api.middleware.auth import stable_id
 from jetbridge.db.clock import utcnow
+from jetbridge.model.user import stable_id
 from tests.long.cloud import TeamCloud, project_of
 from tests.long.facts import parse_time
 from tests.long.fleet import MEMBERS, PROJECTS

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from typing import NamedTuple
 
-from jetbridge.api.middleware.auth import stable_id
 from jetbridge.db.clock import utcnow
+from jetbridge.model.user import stable_id
 from tests.long.cloud import TeamCloud, project_of
 from tests.long.fleet import ADMIN, HOSTS, PROJECTS
 

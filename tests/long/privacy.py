@@ -8,7 +8,7 @@ from collections import Counter
 
 import httpx
 
-from jetbridge.api.middleware.auth import stable_id
+from jetbridge.model.user import stable_id
 from tests.long.cloud import TeamCloud, project_of
 from tests.long.fleet import ADMIN, HOSTS, MEMBERS, PROJECTS
 

@@ -14,7 +14,8 @@ from contextlib import contextmanager, redirect_stderr, redirect_stdout
 from dataclasses import dataclass
 from datetime import UTC
 
-from jetbridge.cli.machine.backups.everything import Outcome, Restore
+from jetbridge.cli.machine.backups.data_restore import Outcome
+from jetbridge.cli.machine.backups.everything import Restore
 from jetbridge.cli.machine.backups.restic import ARCHIVE, Snapshot
 from jetbridge.cli.machine.backups.site import opened
 from jetbridge.db.clock import utcnow

@@ -17,10 +17,11 @@ from jetbridge.pci.alias import parse_aliases
 from jetbridge.pci.device import DeviceType, PciDevice, Status
 from jetbridge.pci.device_spec import first_match, parse_device_specs
 from jetbridge.pci.eligible import AffinityCells
-from jetbridge.pci.fit import Choice, acceptable, fit, pick_devices
+from jetbridge.pci.fit import Choice, fit, pick_devices
 from jetbridge.pci.flavor import requests_from_flavor
 from jetbridge.pci.pool import pool_key, pools_of
 from jetbridge.pci.request import PciRequest
+from tests.acceptable_pools import acceptable
 from tests.peer.pci_values import devices_of, requests_of
 from tests.peer.process import Peer, PeerRaised
 from tests.peer.questions import Draw

@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import Any
 
 from jetbridge.model.server import PowerState
-from jetbridge.virt.folders import IMAGE_CACHE
+from jetbridge.virt.storage import IMAGE_CACHE
 from tests.system import foreign
 from tests.system.allocations import placement_mismatches
 from tests.system.cloud import Cloud

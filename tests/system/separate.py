@@ -16,7 +16,6 @@ from pathlib import Path
 
 import httpx
 
-from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.options import SETTINGS
 from jetbridge.config.sessions import is_configured
@@ -24,6 +23,7 @@ from jetbridge.config.setting import default_of
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.errors import InvalidFleet, JetbridgeError
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.placement.session import GROUP as PLACEMENT
 from jetbridge.rpc.rabbit_bus import RabbitBus

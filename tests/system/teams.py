@@ -2,8 +2,8 @@
 
 import bcrypt
 
-from jetbridge.api.middleware.auth import stable_id
 from jetbridge.config.settings import Settings
+from jetbridge.model.user import stable_id
 
 PROJECTS = {"admin": "admin", "ana": "vision", "ali": "vision", "bo": "=speech"}
 VISION = stable_id("project", "vision")

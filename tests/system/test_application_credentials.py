@@ -13,7 +13,7 @@ from websockets.sync.client import connect
 from jetbridge.cli.main import run
 from jetbridge.db.clock import utcnow
 from jetbridge.identity import editing
-from jetbridge.identity.users import stable_id
+from jetbridge.model.user import stable_id
 from tests.schema import migrated
 from tests.system.clients import openstack_client
 from tests.system.cloud import TLS, fleet, host, running

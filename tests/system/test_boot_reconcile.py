@@ -10,7 +10,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from jetbridge.steps.observer import Moment
-from jetbridge.virt.guest import hostdev_xml
+from tests.device_xml import hostdev_xml
 from tests.system.cloud import T4, Cloud, fleet, gpu, host, hypervisor, new_cloud
 from tests.system.conftest import Launch
 from tests.system.invariants import check_at_rest

@@ -14,7 +14,8 @@ from jetbridge.cli.main import run
 from jetbridge.db.engine import Database
 from jetbridge.identity import editing
 from jetbridge.identity.directory import UserDirectory
-from jetbridge.identity.users import read_password_file, stable_id
+from jetbridge.identity.users import read_password_file
+from jetbridge.model.user import stable_id
 from tests.schema import migrated
 from tests.system.cloud import fleet, host, running
 from tests.system.moves import Guest, flavor

@@ -5,7 +5,7 @@ from uuid import uuid4
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.virt.guest import hostdev_xml
+from tests.device_xml import hostdev_xml
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.drives import add_iso, eject, insert, sizes
 from tests.system.loads import Loads

@@ -6,8 +6,8 @@ from dataclasses import replace
 
 import pytest
 
-from jetbridge.api.middleware.auth import stable_id
 from jetbridge.db import choices
+from jetbridge.model.user import stable_id
 from tests.servers.databases import SERVERS
 from tests.servers.mail import MailServer
 from tests.system.cloud import fleet, gpu, host, running

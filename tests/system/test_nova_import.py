@@ -6,11 +6,11 @@ from dataclasses import replace
 import pytest
 
 from jetbridge.api.compute.keypairs import generate
-from jetbridge.api.middleware.auth import stable_id
 from jetbridge.cli.main import run
 from jetbridge.db.nova import NovaDatabase
 from jetbridge.diagnose.nova.conf import NovaConf
 from jetbridge.diagnose.nova.importing.quotas import read_quotas
+from jetbridge.model.user import stable_id
 from tests.servers.databases import SERVERS
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.nova_source import NovaSource, alias_line, unified_limits

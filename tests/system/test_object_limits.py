@@ -5,11 +5,12 @@ from dataclasses import replace
 
 import pytest
 
-from jetbridge.config.limit_options import SETTINGS
+from jetbridge.config.limit_options import LimitOptions
+from jetbridge.config.setting import settings_of
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.teams import Teams, with_users
 
-OPTIONS = [setting.name for setting in SETTINGS if setting.group == "limits"]
+OPTIONS = [setting.name for setting in settings_of(LimitOptions) if setting.group == "limits"]
 NUMBERS = itertools.count()
 PROFILE = [{"resources:PGPU": "1"}]
 SERIAL = {"remote_console": {"protocol": "serial", "type": "serial"}}

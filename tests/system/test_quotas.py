@@ -5,8 +5,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from jetbridge.api.middleware.auth import stable_id
 from jetbridge.cli.main import run
+from jetbridge.model.user import stable_id
 from tests.servers.ports import free_port
 from tests.system.cloud import T4, fleet, host, running
 from tests.system.conftest import SEPARATE

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from jetbridge.identity import editing
-from jetbridge.identity.users import stable_id
+from jetbridge.model.user import stable_id
 from tests.system.cloud import fleet, host, running
 from tests.unit.api.app import PasswordFile
 

@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from jetbridge.api import shortages
 from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.advice import Advice, advice
+from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
-from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.db import request_specs
 from jetbridge.errors import Conflict, JetbridgeError

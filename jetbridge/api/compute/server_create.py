@@ -18,7 +18,6 @@ from jetbridge.api.compute.request_assembly import HostNeeds, alias_requests, as
 from jetbridge.api.compute.security_groups import with_groups
 from jetbridge.api.compute.server_firmware import prefers_uefi
 from jetbridge.api.compute.server_groups import checked_hints, join_group
-from jetbridge.api.compute.server_images import check_size as check_size
 from jetbridge.api.compute.server_profiles import port_profiles
 from jetbridge.api.compute.server_requests import (
     CreateServer,

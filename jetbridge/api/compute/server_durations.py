@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
-from jetbridge.api.compute.servers import SOURCE, admit
+from jetbridge.api.compute.servers import admit
 from jetbridge.db import queue, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection

@@ -10,6 +10,7 @@ from fastapi import Response
 from pydantic import Field
 
 from jetbridge.api import fields
+from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_flavors
 from jetbridge.api.compute.action_arguments import parse_argument, parse_optional
@@ -17,7 +18,7 @@ from jetbridge.api.compute.fit_check import DoesNotFit
 from jetbridge.api.compute.server_requests import FlavorRef
 from jetbridge.api.compute.server_turns import take_pending_rules
 from jetbridge.api.compute.server_workflows import begin, load_for_workflow, next_spec, start
-from jetbridge.api.compute.servers import SOURCE, admit, find
+from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.compute.zones import require_zone
 from jetbridge.api.microversions import check_request
 from jetbridge.db import compute_nodes, servers, time_limits

@@ -14,8 +14,7 @@ from jetbridge.api.compute.server_views import states_of
 from jetbridge.api.paging import MAX_LIMIT, STRICT_SINCE
 from jetbridge.api.times import parse_time
 from jetbridge.db.paging import Direction, Page
-from jetbridge.db.server_filter import States, name_matcher
-from jetbridge.db.servers import ServerFilter
+from jetbridge.db.server_filter import ServerFilter, States, name_matcher
 from jetbridge.errors import Forbidden, Invalid
 from jetbridge.model.server import PowerState, TaskState, VmState
 

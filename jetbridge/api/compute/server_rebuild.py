@@ -11,6 +11,7 @@ from fastapi.responses import JSONResponse
 
 from jetbridge import limits
 from jetbridge.api import fields
+from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_views
 from jetbridge.api.compute.action_arguments import parse_argument
@@ -21,7 +22,6 @@ from jetbridge.api.compute.server_images import boot_image, check_small_size, si
 from jetbridge.api.compute.server_logins import rebuild_changes
 from jetbridge.api.compute.server_requests import BootFields, UserData
 from jetbridge.api.compute.server_workflows import load_for_workflow, start
-from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.microversions import check_request
 from jetbridge.db import compute_nodes, request_specs
 from jetbridge.errors import Invalid, JetbridgeError

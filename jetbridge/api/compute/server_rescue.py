@@ -11,6 +11,7 @@ from fastapi.responses import JSONResponse
 
 from jetbridge import limits
 from jetbridge.api import fields
+from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
 from jetbridge.api.compute.action_arguments import no_argument, parse_argument
 from jetbridge.api.compute.fit_check import require_fit
@@ -18,7 +19,7 @@ from jetbridge.api.compute.server_firmware import loaders_of
 from jetbridge.api.compute.server_images import active_image, boot_image, check_small_size
 from jetbridge.api.compute.server_logins import ChosenKey
 from jetbridge.api.compute.server_workflows import load_for_workflow, require_unchanged
-from jetbridge.api.compute.servers import SOURCE, admit
+from jetbridge.api.compute.servers import admit
 from jetbridge.db import request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound

@@ -14,7 +14,6 @@ from jetbridge.api.compute.flavor_views import embedded, links, reference
 from jetbridge.api.compute.security_groups import names_of
 from jetbridge.api.compute.server_addresses import Addresses
 from jetbridge.api.host_names import visible_faults
-from jetbridge.api.policy import RULES
 from jetbridge.db import aggregates, images, server_groups, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -22,6 +21,7 @@ from jetbridge.db.faults import Fault
 from jetbridge.db.services import Service
 from jetbridge.model.aggregate import DEFAULT_ZONE
 from jetbridge.model.server import Footprint, Server, TaskState, VmState
+from jetbridge.policy.rules import RULES
 
 ATTRIBUTES = "os_compute_api:os-extended-server-attributes"
 assert ATTRIBUTES in RULES

@@ -7,10 +7,11 @@ from dataclasses import replace
 
 from fastapi import Response
 
+from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
 from jetbridge.api.compute.fit_check import require_fit
 from jetbridge.api.compute.request_assembly import alias_requests, assemble, host_needs, stored_needs
-from jetbridge.api.compute.servers import SOURCE, admit
+from jetbridge.api.compute.servers import admit
 from jetbridge.db import request_specs
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict

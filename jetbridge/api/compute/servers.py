@@ -10,8 +10,7 @@ from fastapi import APIRouter, Request, Response
 from fastapi.responses import JSONResponse
 from pydantic import Field
 
-from jetbridge.api.agents import SOURCE as SOURCE
-from jetbridge.api.agents import send_operations
+from jetbridge.api.agents import SOURCE, send_operations
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import server_create, server_views
 from jetbridge.api.compute.job_folders import BodyBytes, require_usual_size

@@ -19,7 +19,7 @@ from jetbridge.api.times import parse_time
 from jetbridge.db import servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.paging import Page
-from jetbridge.db.servers import ServerFilter
+from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Invalid
 from jetbridge.model.server import Server
 

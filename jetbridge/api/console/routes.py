@@ -9,7 +9,7 @@ from typing import Annotated, Literal
 from fastapi import APIRouter, Query, Response
 
 from jetbridge import __version__
-from jetbridge.api import policy, server_sentences
+from jetbridge.api import server_sentences
 from jetbridge.api.call import ComputeCall, ContextOf, ServicesOf
 from jetbridge.api.compute.server_requests import UserData
 from jetbridge.api.compute.server_views import timestamp
@@ -39,6 +39,8 @@ from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import Timer, has_limit
 from jetbridge.network.ports import visible_networks
+from jetbridge.policy import engine as policy_engine
+from jetbridge.policy.rules import RULES
 from jetbridge.views.console import (
     DeviceChoices,
     ImageChoices,
@@ -75,7 +77,7 @@ def session(services: ServicesOf, names: NamesOf, context: ContextOf) -> Session
         "project": names.projects[context.project],
         "projects": {project: name for project, name in names.projects.items() if context.sees(project)},
         "roles": sorted(context.roles),
-        "rules": [rule for rule in policy.RULES if policy.allowed(context, rule)],
+        "rules": [rule for rule in RULES if policy_engine.allowed(context, rule)],
         "version": __version__,
         "embedded": {
             "images": services.glance is None,
@@ -242,7 +244,7 @@ def held(services: ServicesOf, context: ContextOf, servers: Annotated[str, Query
     """List the devices that the given servers hold."""
     with services.database.read() as conn:
         found = holdings.current_of_servers(conn, servers.split(","))
-    show_host = policy.allowed(context, SHOW_HOST)
+    show_host = policy_engine.allowed(context, SHOW_HOST)
     visible = [each for each in found if context.sees(each.project_id)]
     return {"holdings": [fleet.holding_view(each, show_host=show_host) for each in visible]}
 

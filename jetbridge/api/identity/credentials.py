@@ -9,7 +9,6 @@ from fastapi import APIRouter, Request
 from pydantic import BeforeValidator, StringConstraints
 
 from jetbridge import limits
-from jetbridge.api import policy
 from jetbridge.api.fields import Body, Json, Line, LongDescription, Name, Text
 from jetbridge.api.identity.routes import AuthenticatorOf, PrincipalOf, role_view
 from jetbridge.api.logins import run_throttled
@@ -19,6 +18,7 @@ from jetbridge.identity.authenticator import Authenticator
 from jetbridge.identity.credentials import new_credential
 from jetbridge.model.application_credential import ApplicationCredential
 from jetbridge.model.times import read_time
+from jetbridge.policy import engine as policy_engine
 
 logger = logging.getLogger(__name__)
 
@@ -76,7 +76,7 @@ async def create(
 
 @router.get("", dependencies=[needs(_LIST)])
 def index(user_id: Line, request: Request, authenticator: AuthenticatorOf, name: str | None = None) -> Any:
-    policy.require(request.state.context, _LIST, None, user_id)
+    policy_engine.require(request.state.context, _LIST, None, user_id)
     found = authenticator.require_directory().credentials(user_id=user_id)
     return {
         "application_credentials": [_view(request, each) for each in found if name in (None, each.name)],
@@ -86,13 +86,13 @@ def index(user_id: Line, request: Request, authenticator: AuthenticatorOf, name:
 
 @router.get("/{key}", dependencies=[needs(_SHOW)])
 def show(user_id: Line, key: Line, request: Request, authenticator: AuthenticatorOf) -> Any:
-    policy.require(request.state.context, _SHOW, None, user_id)
+    policy_engine.require(request.state.context, _SHOW, None, user_id)
     return {"application_credential": _view(request, _find(authenticator, user_id, key))}
 
 
 @router.delete("/{key}", status_code=204, dependencies=[needs(_DELETE)])
 def delete(user_id: Line, key: Line, request: Request, authenticator: AuthenticatorOf, caller: PrincipalOf) -> None:
-    policy.require(request.state.context, _DELETE, None, user_id)
+    policy_engine.require(request.state.context, _DELETE, None, user_id)
     credential = _find(authenticator, user_id, key)
     authenticator.require_directory().delete_credential(credential.id)
     logger.info("User %a deleted application credential %s (%a)", caller.user_name, credential.id, credential.name)

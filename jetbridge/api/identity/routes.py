@@ -17,11 +17,14 @@ from fastapi.responses import JSONResponse
 from jetbridge.api import placement, policy
 from jetbridge.api.fields import is_line
 from jetbridge.api.logins import run_throttled
-from jetbridge.api.middleware.auth import Authenticator, Principal, authenticator_of, client_of, principal_of
+from jetbridge.api.middleware.auth import authenticator_of, client_of, principal_of
 from jetbridge.api.services import ApiServices
 from jetbridge.errors import Invalid, NotFound, Unauthorized
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.identity.directory import find
-from jetbridge.identity.users import require_long_enough, stable_id
+from jetbridge.identity.users import Principal, require_long_enough
+from jetbridge.model.user import stable_id
+from jetbridge.policy import engine as policy_engine
 
 REGION = "RegionOne"
 APPLICATION_CREDENTIAL = "application_credential"
@@ -197,7 +200,7 @@ def validate(request: Request, authenticator: AuthenticatorOf) -> Response:
         owner, expires = authenticator.check_token(token)
     except Unauthorized as error:
         raise NotFound(f"The token could not be found: {error.message}") from None
-    policy.require(request.state.context, "identity:validate_token", owner.project_id, owner.user_id)
+    policy_engine.require(request.state.context, "identity:validate_token", owner.project_id, owner.user_id)
     return JSONResponse(token_view(owner, expires, request), headers={"X-Subject-Token": token})
 
 
@@ -205,7 +208,7 @@ def validate(request: Request, authenticator: AuthenticatorOf) -> Response:
 def revoke(request: Request, authenticator: AuthenticatorOf) -> None:
     token = _subject_token(request)
     owner, _ = authenticator.check_token(token)
-    policy.require(request.state.context, "identity:revoke_token", owner.project_id, owner.user_id)
+    policy_engine.require(request.state.context, "identity:revoke_token", owner.project_id, owner.user_id)
     authenticator.revoke_token(token)
 
 
@@ -320,7 +323,7 @@ def user_view(principal: Principal) -> dict[str, Any]:
 def _visible_users(principal: Principal, authenticator: Authenticator) -> Iterable[Principal]:
     """Return the users that the caller may list: all for an admin, otherwise only the caller."""
     context = replace(principal.context(""), policy=authenticator.policy())
-    return authenticator.principals() if policy.allowed(context, "identity:list_users") else (principal,)
+    return authenticator.principals() if policy_engine.allowed(context, "identity:list_users") else (principal,)
 
 
 def _projects(principals: Iterable[Principal]) -> list[dict[str, Any]]:
@@ -402,7 +405,7 @@ CHANGE_PASSWORD = "identity:change_password"
 async def change_password(
     key: str, request: Request, authenticator: AuthenticatorOf, body: Annotated[dict[str, Any], Body()]
 ) -> None:
-    policy.require(request.state.context, CHANGE_PASSWORD, None, key)
+    policy_engine.require(request.state.context, CHANGE_PASSWORD, None, key)
     old, new = (_mapping(body, "user").get(field) for field in ("original_password", "password"))
     if not isinstance(old, str) or not isinstance(new, str):
         raise Invalid(reason="user needs original_password and password")

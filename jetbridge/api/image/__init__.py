@@ -1,5 +1,1 @@
 """The embedded Image API."""
-
-from jetbridge.moved import former_names
-
-__getattr__ = former_names(__name__)

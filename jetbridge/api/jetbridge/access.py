@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from jetbridge.api.services import ApiServices
 from jetbridge.db import servers as rows
-from jetbridge.db.servers import ServerFilter
+from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Conflict, ServerNotFound
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server

@@ -11,9 +11,9 @@ from fastapi import APIRouter
 from pydantic import StrictBool
 
 from jetbridge import limits
+from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.extra_specs import check_extra_specs
-from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import Names, NamesOf

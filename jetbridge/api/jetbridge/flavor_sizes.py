@@ -10,9 +10,9 @@ from fastapi import APIRouter
 from pydantic import Field, StrictBool
 
 from jetbridge.api import flavor_review
+from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute import server_flavors
-from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.flavor_review import Review
 from jetbridge.api.jetbridge.access import PREFIX, find_server

@@ -16,7 +16,8 @@ from jetbridge.api.results import returns
 from jetbridge.errors import Conflict
 from jetbridge.image import prepared
 from jetbridge.image.access import require_change
-from jetbridge.image.firmware import PROPERTY, firmware_of
+from jetbridge.image.firmware import firmware_of
+from jetbridge.model.firmware import PROPERTY
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.prepared_image import CARD, Prepared
 from jetbridge.views.images import DetectedFirmware, ImagePublication

@@ -19,6 +19,7 @@ from jetbridge.identity.users import Principal
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import GIVE
+from jetbridge.policy import engine as policy_engine
 from jetbridge.reasons import some
 from jetbridge.steps import owners, workflows
 from jetbridge.views.servers import OwnerList, OwnerResult, OwnerView
@@ -80,7 +81,7 @@ def _find(call: Call, key: str) -> Server:
 def _members(call: Call, project_id: str) -> list[Principal]:
     def may_own(user: Principal) -> bool:
         context = replace(user.context(""), policy=call.context.policy)
-        return user.project_id == project_id and policy.allowed(context, "os_compute_api:servers:create")
+        return user.project_id == project_id and policy_engine.allowed(context, "os_compute_api:servers:create")
 
     keystone = call.authenticator.keystone
     users = keystone.members(project_id) if keystone else call.authenticator.principals()

@@ -8,9 +8,10 @@ from math import ceil
 from fastapi import APIRouter, Response
 
 from jetbridge.api import server_sentences
+from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute.server_views import timestamp
-from jetbridge.api.compute.servers import SOURCE, admit
+from jetbridge.api.compute.servers import admit
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.capacity import requested_devices
 from jetbridge.api.jetbridge.device_names import DeviceNames

@@ -7,7 +7,7 @@ from typing import cast
 
 from fastapi import APIRouter
 
-from jetbridge.api import policy, server_sentences
+from jetbridge.api import server_sentences
 from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.advice import advice_while_waiting, with_advice
 from jetbridge.api.call import ContextOf, ServicesOf
@@ -30,7 +30,7 @@ from jetbridge.db import actions, kinds, operations, queue, spans, verdicts
 from jetbridge.db import servers as rows
 from jetbridge.db.connection import Connection
 from jetbridge.db.faults import Fault
-from jetbridge.db.servers import ServerFilter
+from jetbridge.db.server_filter import ServerFilter
 from jetbridge.db.verdicts import StoredVerdict
 from jetbridge.errors import Conflict
 from jetbridge.journey.tree import steps
@@ -39,6 +39,7 @@ from jetbridge.model.login_offer import view_of
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.span import Span
 from jetbridge.model.workflow import AWAIT_COPY, COPY_STEPS, FETCH_VOLUMES
+from jetbridge.policy import engine as policy_engine
 from jetbridge.steps.firmware import server_firmware
 from jetbridge.views.journeys import ServerJourneys
 from jetbridge.views.servers import ServerList, ServerLocation, ServerResult, ServerView, ServerXml
@@ -70,7 +71,7 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
         }
     sentences = server_sentences.of_servers(services, context, names, found)
     copies = {uuid: _COPY_STATES[step] for uuid, step in steps_taken if step in _COPY_STATES}
-    shows_host = policy.allowed(context, SHOW_HOST)
+    shows_host = policy_engine.allowed(context, SHOW_HOST)
 
     def view(server: Server) -> ServerView:
         uuid = server.uuid
@@ -116,7 +117,7 @@ def index(services: ServicesOf, context: ContextOf, names: NamesOf, host: str | 
     """
     project = context.project_scope
     if host is not None:
-        policy.require(context, SHOW_HOST)
+        policy_engine.require(context, SHOW_HOST)
     with services.database.read() as conn:
         found = rows.find(conn, ServerFilter(project_id=project, host=host, deleted=False))
     return {"servers": views(services, context, names, list(found))}
@@ -201,11 +202,11 @@ def explanations(services: ServicesOf, key: str, context: ContextOf, names: Name
         "server": server.uuid,
         "name": server.display_name,
         "vm_state": server.vm_state.value,
-        "host": server.host if policy.allowed(context, SHOW_HOST) else None,
+        "host": server.host if policy_engine.allowed(context, SHOW_HOST) else None,
         "user": names.user(server.user_id),
         "sentence": sentence.view() if sentence else None,
         "fault": fault.whole_message if fault else None,
-        "details": fault.details if fault and policy.allowed(context, SHOW_HOST) else None,
+        "details": fault.details if fault and policy_engine.allowed(context, SHOW_HOST) else None,
         "warnings": [*filter(None, [*waits, note]), *(f"flavor {server.flavor.name}: {text}" for text in warnings)],
         **guest,
         "verdicts": [_verdict_view(context, each) for each in stored],
@@ -228,7 +229,7 @@ def _verdict_view(context: RequestContext, stored: StoredVerdict) -> VerdictView
         "hint": reason.hint and hide_admin_commands(context, reason.hint) if reason else None,
         "weigher": reason.weigher if reason else None,
         "host_count": group.host_count,
-        "hosts": list(group.hosts) if policy.allowed(context, SHOW_HOST) else None,
+        "hosts": list(group.hosts) if policy_engine.allowed(context, SHOW_HOST) else None,
     }
 
 

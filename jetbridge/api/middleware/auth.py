@@ -19,27 +19,13 @@ from jetbridge.api.middleware.transfers import Transfer
 from jetbridge.errors import Forbidden, JetbridgeError, Unauthorized
 from jetbridge.files.backup_notes import USER as BACKUP_USER
 from jetbridge.files.backup_notes import BackupNotes
-from jetbridge.identity.authenticator import TOKEN_SECONDS as TOKEN_SECONDS
-from jetbridge.identity.authenticator import Authenticator as Authenticator
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.identity.users import (
     ADMIN,
     ANONYMOUS,
+    Principal,
 )
-from jetbridge.identity.users import (
-    PasswordEntry as PasswordEntry,
-)
-from jetbridge.identity.users import (
-    Principal as Principal,
-)
-from jetbridge.identity.users import (
-    parse_user as parse_user,
-)
-from jetbridge.identity.users import (
-    read_password_file as read_password_file,
-)
-from jetbridge.identity.users import (
-    stable_id as stable_id,
-)
+from jetbridge.model.user import stable_id
 
 
 def basic_credentials(header: str) -> tuple[str, str]:

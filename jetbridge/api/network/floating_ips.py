@@ -7,7 +7,6 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Request, Response
 
-from jetbridge.api import policy
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.fields import Body, Description, Line
 from jetbridge.api.network.listing import ListQueryOf, reduced
@@ -20,6 +19,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.routed import FloatingIp
 from jetbridge.network import floating
 from jetbridge.network.ports import visible_network
+from jetbridge.policy import engine as policy_engine
 
 ATTRIBUTES = frozenset(
     {
@@ -73,7 +73,7 @@ def create(services: ServicesOf, embedded: EmbeddedOf, body: NewFloatingIp, cont
     fields = body.floatingip
     project = fields.project(context, "create_floatingip:tenant_id")
     if fields.floating_ip_address:
-        policy.require(context, "create_floatingip:floating_ip_address")
+        policy_engine.require(context, "create_floatingip:floating_ip_address")
     network = visible_network(embedded, context, fields.floating_network_id)
     wanted = FloatingIp(
         id=services.new_id(),

@@ -13,7 +13,6 @@ from fastapi import APIRouter, Request, Response
 from pydantic import AfterValidator, BeforeValidator, Field
 
 from jetbridge import limits
-from jetbridge.api import policy
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.fields import Body, Description, IpAddress, Json, Line, Text
 from jetbridge.api.network.listing import ListQueryOf, reduced
@@ -35,6 +34,7 @@ from jetbridge.network.nics import refuse_external
 from jetbridge.network.ports import visible_network, visible_port
 from jetbridge.pci.port import UNBOUND_KEYS, VnicType
 from jetbridge.pci.request import NumaPolicy
+from jetbridge.policy import engine as policy_engine
 
 ATTRIBUTES = frozenset(
     {
@@ -230,7 +230,7 @@ def _check_fields(fields: PortFields, port: Port) -> None:
 
 def _check_rights(context: RequestContext, fields: PortFields) -> None:
     if fields.profile:
-        policy.require(context, "create_port:binding:profile")
+        policy_engine.require(context, "create_port:binding:profile")
 
 
 def _port_security(context: RequestContext, fields: PortFields, port: Port, network: Network | None) -> dict[str, Any]:
@@ -244,7 +244,7 @@ def _port_security(context: RequestContext, fields: PortFields, port: Port, netw
             " networks have it: leave it out."
         )
     if not enabled:
-        policy.require(context, "update_port:port_security_enabled")
+        policy_engine.require(context, "update_port:port_security_enabled")
     return {"port_security": enabled}
 
 

@@ -11,7 +11,6 @@ from fastapi.responses import JSONResponse
 from pydantic import AfterValidator, BeforeValidator
 
 from jetbridge import limits
-from jetbridge.api import policy
 from jetbridge.api.call import ServicesOf
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.services import ApiServices
@@ -20,6 +19,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
 from jetbridge.network.embedded import EmbeddedPorts
+from jetbridge.policy import engine as policy_engine
 
 T = TypeVar("T")
 
@@ -60,7 +60,7 @@ class Owned(Body):
             raise Invalid(f"project_id {self.project_id} and tenant_id {self.tenant_id} differ. Give one of them.")
         project = self.project_id or self.tenant_id or context.project
         if project != context.project:
-            policy.require(context, rule)
+            policy_engine.require(context, rule)
         return project
 
 

@@ -8,7 +8,6 @@ from typing import Any
 from fastapi import APIRouter, Response
 
 from jetbridge import limits
-from jetbridge.api import policy
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.network.requests import Tags, write
@@ -21,6 +20,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.network import floating, groups
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import visible_network, visible_port
+from jetbridge.policy import engine as policy_engine
 
 NOUNS: Mapping[str, str] = {
     "networks": "network",
@@ -42,7 +42,7 @@ class Resource:
     def __init__(self, services: ApiServices, context: RequestContext, collection: str, key: str, verb: str) -> None:
         if collection not in NOUNS:
             raise NotFound(f"The collection {collection!r} has no tags. Use one of {', '.join(NOUNS)}.")
-        policy.require(context, f"{verb}_{NOUNS[collection]}")
+        policy_engine.require(context, f"{verb}_{NOUNS[collection]}")
         self._services, self.id = services, _visible_id(services, context, collection, key)
 
     def tags(self) -> list[str]:

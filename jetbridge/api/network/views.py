@@ -6,7 +6,6 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from jetbridge.api import policy
 from jetbridge.db import network_tags, ports, security_groups
 from jetbridge.db.connection import Connection
 from jetbridge.model.context import RequestContext
@@ -14,6 +13,7 @@ from jetbridge.model.network import Network, Port, Subnet
 from jetbridge.model.routed import NETWORK_ID, SUBNET_ID, FloatingIp
 from jetbridge.model.security_group import Rule, SecurityGroup, normalised
 from jetbridge.pci.port import VnicType
+from jetbridge.policy import engine as policy_engine
 
 View = dict[str, Any]
 
@@ -49,7 +49,7 @@ def network_view(network: Network, context: RequestContext) -> View:
         "availability_zones": ["nova"],
         "availability_zone_hints": list(network.zone_hints),
         "port_security_enabled": network.is_filtered,
-        **(provider if policy.allowed(context, "get_network:provider:network_type") else {}),
+        **(provider if policy_engine.allowed(context, "get_network:provider:network_type") else {}),
     }
 
 
@@ -89,7 +89,7 @@ def port_views(
     conn: Connection, context: RequestContext, found: Sequence[Port], networks: Mapping[str, Network]
 ) -> list[View]:
     groups = security_groups.of_ports(conn, [port.id for port in found])
-    shows_binding = policy.allowed(context, "get_port:binding:host_id")
+    shows_binding = policy_engine.allowed(context, "get_port:binding:host_id")
     return with_tags(
         conn, [_port_view(port, networks.get(port.network_id), groups[port.id], shows_binding) for port in found]
     )

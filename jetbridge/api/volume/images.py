@@ -6,7 +6,6 @@ from dataclasses import replace
 from typing import Any, Literal
 
 from jetbridge import limits
-from jetbridge.api import policy
 from jetbridge.api.fields import MAX_INT, Body, Line, Name
 from jetbridge.api.services import ApiServices
 from jetbridge.errors import Invalid, JetbridgeError
@@ -18,6 +17,7 @@ from jetbridge.model.image import Image
 from jetbridge.model.local_volume import VOLUME_TYPE, VOLUME_TYPE_ID, LocalVolume
 from jetbridge.model.space import GIB, size_text
 from jetbridge.model.volume import VolumeStatus, image_properties
+from jetbridge.policy import engine as policy_engine
 from jetbridge.quota.images import image_allowance, require_space
 from jetbridge.steps.firmware import with_record
 from jetbridge.volume.embedded import EmbeddedVolumes, require_uploadable, visible
@@ -39,7 +39,7 @@ def upload(
     services: ApiServices, embedded: EmbeddedVolumes, context: RequestContext, key: str, body: UploadImage
 ) -> dict[str, Any]:
     for rule in ("volume_extension:volume_actions:upload_image", "add_image", "upload_image"):
-        policy.require(context, rule)
+        policy_engine.require(context, rule)
     with services.database.read() as conn:
         volume = visible(conn, context, key)
         require_uploadable(conn, volume)

@@ -11,7 +11,6 @@ from typing import Any, Literal
 
 from fastapi import Request
 
-from jetbridge.api import policy
 from jetbridge.api.host_names import redact_hosts
 from jetbridge.api.paging import MAX_LIMIT
 from jetbridge.db import volume_lists
@@ -22,6 +21,7 @@ from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
 from jetbridge.model.local_volume import VOLUME_TYPE, VOLUME_TYPE_ID
 from jetbridge.model.volume import Attachment, AttachmentStatus, Volume, VolumeSnapshot, VolumeStatus
+from jetbridge.policy import engine as policy_engine
 
 ZONE = "nova"
 HOST_RULE = "volume_extension:volume_host_attribute"
@@ -64,7 +64,7 @@ def _time(moment: datetime | None) -> str | None:
 
 def _common(request: Request, item: Volume | VolumeSnapshot) -> View:
     context: RequestContext = request.state.context
-    sees_hosts = policy.allowed(context, HOST_RULE)
+    sees_hosts = policy_engine.allowed(context, HOST_RULE)
     return {
         "id": item.id,
         "name": item.name,
@@ -79,7 +79,7 @@ def _common(request: Request, item: Volume | VolumeSnapshot) -> View:
 
 
 def volume_view(request: Request, volume: Volume) -> View:
-    sees_hosts = policy.allowed(request.state.context, HOST_RULE)
+    sees_hosts = policy_engine.allowed(request.state.context, HOST_RULE)
     attachments = [
         {
             "id": volume.id,
@@ -208,7 +208,7 @@ def check_filters(request: Request, known: Sequence[str]) -> None:
 
 def _filter(request: Request, *, snapshots: bool) -> VolumeFilter:
     """Parse the filters. A value that no volume can have matches nothing. Raises ``Invalid``."""
-    columns = (*_FILTERS, "host") if policy.allowed(request.state.context, HOST_RULE) else _FILTERS
+    columns = (*_FILTERS, "host") if policy_engine.allowed(request.state.context, HOST_RULE) else _FILTERS
     substrings = ("name~", "description~", "status~") if at_least(request, SUBSTRINGS_SINCE) else ()
     check_filters(request, (*columns, *substrings, *_CONSTANTS, "metadata", "glance_metadata"))
     given = {_ALIASES.get(key, key): value for key, value in request.query_params.items()}

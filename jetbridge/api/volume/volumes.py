@@ -10,7 +10,6 @@ from fastapi.responses import JSONResponse
 from pydantic import Field
 
 from jetbridge import limits
-from jetbridge.api import policy
 from jetbridge.api.call import Call, ComputeCall, ContextOf, ServicesOf
 from jetbridge.api.compute import server_volumes
 from jetbridge.api.compute.server_firmware import has_new_efi_loader
@@ -25,6 +24,7 @@ from jetbridge.errors import Invalid, NotFound, NotSupported
 from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, Visibility
 from jetbridge.model.volume import NewVolume, Volume, image_metadata, require_fit
+from jetbridge.policy import engine as policy_engine
 from jetbridge.volume.embedded import EmbeddedVolumes
 
 FORCE_DELETE = "volume_extension:volume_admin_actions:force_delete"
@@ -157,7 +157,7 @@ def show(embedded: EmbeddedOf, key: str, request: Request, context: ContextOf) -
 @router.put("/v3/volumes/{key}", dependencies=[needs("volume:update")])
 def update(embedded: EmbeddedOf, key: str, body: UpdateVolume, request: Request, context: ContextOf) -> Any:
     if body.volume.metadata is not None:
-        policy.require(context, "volume:update_volume_metadata")
+        policy_engine.require(context, "volume:update_volume_metadata")
     embedded.update(context, key, lambda old: replace(old, **body.volume.fields()))
     return {"volume": views.without_extensions(show(embedded, key, request, context)["volume"])}
 
@@ -165,7 +165,7 @@ def update(embedded: EmbeddedOf, key: str, body: UpdateVolume, request: Request,
 @router.delete("/v3/volumes/{key}", dependencies=[needs("volume:delete")])
 def delete(embedded: EmbeddedOf, key: str, context: ContextOf, cascade: bool = False, force: bool = False) -> Response:
     if force:
-        policy.require(context, FORCE_DELETE)
+        policy_engine.require(context, FORCE_DELETE)
     embedded.remove(context, key, cascade=cascade, force=force)
     return Response(status_code=202)
 
@@ -249,11 +249,11 @@ def _act(call: Call, embedded: EmbeddedVolumes, key: str, body: Action) -> Any:
     if len(body.model_fields_set) != 1:
         raise Invalid("The request body must name exactly one action.")
     if body.extend:
-        policy.require(context, "volume:extend")
+        policy_engine.require(context, "volume:extend")
         embedded.extend(context, key, body.extend.new_size)
         return Response(status_code=202)
     if "force_delete" in body.model_fields_set and not body.model_extra:
-        policy.require(context, FORCE_DELETE)
+        policy_engine.require(context, FORCE_DELETE)
         embedded.remove(context, key, force=True)
         return Response(status_code=202)
     if body.upload:
@@ -268,7 +268,7 @@ def _act(call: Call, embedded: EmbeddedVolumes, key: str, body: Action) -> Any:
         embedded.update(context, key, lambda old: replace(old, bootable=flag.bootable))
         return Response()
     if added := body.set_image:
-        policy.require(context, "volume_extension:volume_image_metadata:set")
+        policy_engine.require(context, "volume_extension:volume_image_metadata:set")
         changed = embedded.update(
             context,
             key,
@@ -276,7 +276,7 @@ def _act(call: Call, embedded: EmbeddedVolumes, key: str, body: Action) -> Any:
         )
         return {"metadata": changed.image_metadata}
     if removed := body.unset_image:
-        policy.require(context, "volume_extension:volume_image_metadata:remove")
+        policy_engine.require(context, "volume_extension:volume_image_metadata:remove")
         embedded.update(
             context, key, lambda old: replace(old, image_metadata=without_key(old.image_metadata, removed.key))
         )

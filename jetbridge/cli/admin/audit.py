@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import typer
 
-from jetbridge.cli.admin.devices import Host
+from jetbridge.cli.admin.device_upkeep import Host
 from jetbridge.cli.shared.failures import FAILURE
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service

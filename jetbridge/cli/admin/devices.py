@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from jetbridge.cli.admin import device_upkeep
-from jetbridge.cli.admin.device_upkeep import Host as Host
+from jetbridge.cli.admin.device_upkeep import Host
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.options import Json, runs_subcommand
 from jetbridge.cli.shared.own_servers import Others, resolve

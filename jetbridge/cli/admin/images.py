@@ -66,8 +66,8 @@ def add(
     from jetbridge.cli.admin.image_source import is_url, local_image
     from jetbridge.formats.boot_loaders import boot_loaders
     from jetbridge.formats.qcow2 import is_truncated
-    from jetbridge.image.firmware import PROPERTY, firmware_of
-    from jetbridge.model.firmware import EfiLoader
+    from jetbridge.image.firmware import firmware_of
+    from jetbridge.model.firmware import PROPERTY, EfiLoader
 
     file_name = PurePosixPath(unquote(urlsplit(source).path) if is_url(source) else source).name
     name = name or re.sub(r"(\.(qcow2|img|raw|iso))?(\.(xz|gz|bz2))?$", "", file_name) or "image"

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 import typer
 
-from jetbridge.cli.admin.devices import Host, shown_tags
+from jetbridge.cli.admin.device_upkeep import Host
+from jetbridge.cli.admin.devices import shown_tags
 from jetbridge.cli.admin.drain import drain
 from jetbridge.cli.admin.host_tokens import revoke, token
 from jetbridge.cli.shared import completion

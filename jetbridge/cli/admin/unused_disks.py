@@ -7,7 +7,7 @@ from typing import Annotated
 
 import typer
 
-from jetbridge.cli.admin.devices import Host
+from jetbridge.cli.admin.device_upkeep import Host
 from jetbridge.cli.admin.disk_recovery import Recovery, unused_disks
 from jetbridge.cli.shared import own_servers
 from jetbridge.cli.shared.failures import USAGE, CliError

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import typer
 
-from jetbridge.cli.admin.devices import Host, deleted_note, shown_server
+from jetbridge.cli.admin.device_upkeep import Host
+from jetbridge.cli.admin.devices import deleted_note, shown_server
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.owner_column import print_with_owners
 from jetbridge.cli.shared.service import Service, with_service

@@ -8,7 +8,7 @@ from typing import Any
 from jetbridge.compute.host import AgentHost
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.virt.guest.pci_layout import DeviceFacts, Facts
+from jetbridge.pci.guest_tree import DeviceFacts, Facts
 from jetbridge.virt.nodedev import host_report
 
 

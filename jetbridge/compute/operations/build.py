@@ -9,7 +9,6 @@ from dataclasses import replace
 from functools import partial
 
 from jetbridge.compute import claims, domain, jobs, other_cards, ownership, uploads
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import export, guest
 from jetbridge.compute.reporting.outdated import RefreshHost, refresh_excludes_selection
@@ -31,6 +30,7 @@ from jetbridge.model.verdict import Selection
 from jetbridge.model.workflow import BuildFailure, storing
 from jetbridge.steps import turns
 from jetbridge.steps.runner import Interrupted, StepRun
+from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 

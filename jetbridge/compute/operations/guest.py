@@ -23,7 +23,6 @@ from jetbridge.compute import (
     uploads,
     volume_copies,
 )
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import power
 from jetbridge.db import servers
@@ -34,6 +33,7 @@ from jetbridge.model.guest_warning import UNDEFINED, GuestWarning
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import ImageRole
 from jetbridge.steps.runner import Interrupted, StepRun
+from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 

@@ -6,7 +6,6 @@ import time
 from functools import partial
 
 from jetbridge.compute import domain, mobility, other_cards
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest, move, power, turns
 from jetbridge.db import actions, servers
@@ -17,6 +16,7 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.mobility import MIN_MEASURED_BYTES
 from jetbridge.model.workflow import MOVE_EVENT
 from jetbridge.steps.runner import StepRun
+from jetbridge.virt.holders import RUNNING
 
 ADDRESS_EVENT = "compute_change_address"
 

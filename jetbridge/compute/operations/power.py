@@ -24,7 +24,6 @@ from jetbridge.compute import (
     rescues,
     store,
 )
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions, request_specs, servers
 from jetbridge.db.connection import Connection
@@ -44,6 +43,7 @@ from jetbridge.steps import evictions, notice_events, turns, workflows
 from jetbridge.steps.runner import StepRun
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest import parse_domain
+from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 

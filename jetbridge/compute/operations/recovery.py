@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from jetbridge.compute import disks, firmware, lost_disks, ownership, recovery_check, restored_guests, store
-from jetbridge.compute.holders import RUNNING, devices_of
+from jetbridge.compute.holders import devices_of
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import guest, power, shelve
 from jetbridge.db import claims, cleanings, operations
@@ -18,6 +18,7 @@ from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
 from jetbridge.rpc import payloads
 from jetbridge.steps.runner import StepRun
+from jetbridge.virt.holders import RUNNING
 
 POLL_SECONDS = 0.5
 

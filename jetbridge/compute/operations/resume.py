@@ -8,7 +8,6 @@ from contextlib import suppress
 from functools import partial
 
 from jetbridge.compute import lost_cards, store
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions, compute_nodes, servers, used_devices
 from jetbridge.db.connection import Connection
@@ -21,6 +20,7 @@ from jetbridge.model.server import VmState
 from jetbridge.model.workflow import storing
 from jetbridge.steps import workflows
 from jetbridge.steps.runner import Runner
+from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 

@@ -8,7 +8,6 @@ from functools import partial
 
 from jetbridge.compute import ownership, store, volumes
 from jetbridge.compute.devices.base import HostView
-from jetbridge.compute.holders import RUNNING
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.hot_plug import attach_device
 from jetbridge.compute.operations import power
@@ -24,6 +23,7 @@ from jetbridge.model.space import GIB
 from jetbridge.steps.runner import StepRun
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest.volumes import hot_plug_xml, volumes_of
+from jetbridge.virt.holders import RUNNING
 
 
 def plug(host: AgentHost, run: StepRun) -> None:

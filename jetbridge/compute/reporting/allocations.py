@@ -11,7 +11,7 @@ from jetbridge.compute.reporting.server_allocations import complete_allocations
 from jetbridge.db import claims, compute_nodes, operations, providers, servers
 from jetbridge.db import consumers as noted_consumers
 from jetbridge.db.compute_nodes import ComputeNode
-from jetbridge.db.servers import ServerFilter
+from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import PlacementConflict
 from jetbridge.model.server import Server, VmState
 from jetbridge.placement.client import PlacementClient

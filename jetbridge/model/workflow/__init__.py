@@ -58,7 +58,7 @@ from jetbridge.model.workflow.released import (
     STEPS_BEFORE_DEVICES,
     STOP_AND_RELEASE,
 )
-from jetbridge.model.workflow.table import DEVICE_CHANGES, MAY_STAY, MIGRATION_KINDS, WORKFLOWS, kinds_with
+from jetbridge.model.workflow.table import WORKFLOWS, kinds_with
 
 __all__ = [
     "ACTIONS",
@@ -77,7 +77,6 @@ __all__ = [
     "COPY_VOLUMES",
     "DECISIONS",
     "DELETE_EVENT",
-    "DEVICE_CHANGES",
     "END",
     "EXTEND_VOLUME",
     "FAIL",
@@ -86,8 +85,6 @@ __all__ = [
     "GIVE",
     "GROW_DISK",
     "HALT",
-    "MAY_STAY",
-    "MIGRATION_KINDS",
     "MOVE_AND_START",
     "MOVE_EVENT",
     "NIC_CHANGES",

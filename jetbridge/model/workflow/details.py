@@ -98,7 +98,6 @@ class Details:
     binds_arqs: bool = False
     may_run: bool = False  # the guest may have run on the target host
     failure: BuildFailure | None = None
-    suspects: list[str] = field(default_factory=list)  # unused; earlier releases stored it
     nic: NicChange = field(default_factory=NicChange)
     moves: list[dict[str, Any]] = field(default_factory=list)  # of a drain
     cancelled: bool = False

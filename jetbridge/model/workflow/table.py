@@ -21,10 +21,3 @@ WORKFLOWS: Mapping[str, Workflow] = {
 def kinds_with(has_property: Callable[[Workflow], bool]) -> tuple[str, ...]:
     """Return the kinds whose workflow has a property, for a query."""
     return tuple(kind for kind, workflow in WORKFLOWS.items() if has_property(workflow))
-
-
-MIGRATION_KINDS = kinds_with(lambda workflow: workflow.is_migration)
-
-# Public names of earlier releases.
-MAY_STAY = kinds_with(lambda workflow: workflow.may_stay)
-DEVICE_CHANGES = kinds_with(lambda workflow: workflow.changes_devices)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable
 
-from jetbridge.model.capacity import numa_limits as numa_limits
+from jetbridge.model.capacity import numa_limits
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.numa.fit import fit_server

@@ -13,8 +13,7 @@ from jetbridge.virt.guest.cds import ALIAS as CD_ALIAS
 from jetbridge.virt.guest.cds import NO_DRIVES, GuestCds, cd_drive
 from jetbridge.virt.guest.spec import Controller, Disk, DiskLimits
 from jetbridge.virt.guest.volumes import VIRTIO_SCSI, GuestVolume, data_disk, volume_disk
-from jetbridge.virt.storage import GuestFiles as GuestFiles
-from jetbridge.virt.storage import HostPath
+from jetbridge.virt.storage import GuestFiles, HostPath
 
 _PREFIXES = {"virtio": "vd", "ide": "hd"}
 _IDE_DRIVES = 4

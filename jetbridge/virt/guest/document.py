@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from jetbridge.virt.guest import mapping
-from jetbridge.virt.guest.address import read_address
-from jetbridge.virt.guest.spec import PCI_HOSTDEV, GuestSpec, PciHostdev
+from jetbridge.virt.guest.spec import GuestSpec, PciHostdev
 
 
 def build_domain(guest: GuestSpec) -> str:
@@ -46,12 +45,6 @@ def mdevs_of(xml: str) -> tuple[str, ...]:
     devices = mapping.read(xml).find("devices")
     found = devices.findall("hostdev[@type='mdev']/source/address") if devices is not None else ()
     return tuple(str(address.get("uuid", "")).lower() for address in found)
-
-
-def hostdev_xml(address: str, *, managed: bool) -> str:
-    """Return a function's ``<hostdev>``, for attach or detach. Raises ``PciDeviceWrongAddressFormat``."""
-    hostdev = PciHostdev(managed=managed, source=read_address(address))
-    return mapping.to_text(mapping.build(PCI_HOSTDEV, hostdev))
 
 
 def uses_nvram(xml: str) -> bool:

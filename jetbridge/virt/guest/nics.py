@@ -106,11 +106,6 @@ def element_of(nic: GuestNic, model: str = "virtio") -> Interface | PciHostdev:
     return Interface("hostdev", managed=nic.managed, mac=nic.mac, address=address, vlan=vlan)
 
 
-def nic_xml(nic: GuestNic, model: str = "virtio") -> str:
-    """Return the NIC's element, for attaching it."""
-    return element_xml(element_of(nic, model))
-
-
 def element_xml(element: Interface | PciHostdev) -> str:
     name = PCI_HOSTDEV if isinstance(element, PciHostdev) else "interface"
     return mapping.to_text(mapping.build(name, element))

@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from jetbridge.pci.guest_tree import Branch, Card, branches_of, cards_of
-from jetbridge.pci.guest_tree import DeviceFacts as DeviceFacts
-from jetbridge.pci.guest_tree import Facts as Facts
+from jetbridge.pci.guest_tree import Branch, Card, DeviceFacts, Facts, branches_of, cards_of
 from jetbridge.virt.guest.spec import Controller, GuestAddress, GuestSpec
 
 _BUS_NUMBERS = 256

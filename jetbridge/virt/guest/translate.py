@@ -19,7 +19,7 @@ from jetbridge.numa.topology import GuestTopology, HostTopology
 from jetbridge.pci.guest_tree import Facts, separated_for_atomics
 from jetbridge.virt.guest.bars import device_problems, machine_of
 from jetbridge.virt.guest.cds import NO_DRIVES, GuestCds
-from jetbridge.virt.guest.disks import GuestFiles, disk_controllers, disks
+from jetbridge.virt.guest.disks import disk_controllers, disks
 from jetbridge.virt.guest.gpu_nodes import GpuNodes, recorded, with_nodes
 from jetbridge.virt.guest.hostdevs import with_one_ramfb
 from jetbridge.virt.guest.nics import GuestNic, tuned_element
@@ -43,7 +43,7 @@ from jetbridge.virt.guest.spec import (
     PciHostdev,
 )
 from jetbridge.virt.guest.volumes import GuestVolume
-from jetbridge.virt.storage import HostPath
+from jetbridge.virt.storage import GuestFiles, HostPath
 
 # host-passthrough: GPU drivers check the CPU model, and guests with devices are not live-migrated.
 # Without KVM, `maximum` enables all that QEMU emulates. The default model is too old for current distributions.

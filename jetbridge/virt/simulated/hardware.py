@@ -17,7 +17,8 @@ from jetbridge.errors import InvalidFleet, InvalidNodeDevice
 from jetbridge.model.fleet import FleetDevice, FleetHost, MdevTypeSpec, VgpuTypeSpec, vf_address
 from jetbridge.pci.names import BRIDGE, default_class
 from jetbridge.virt.node_xml import pci_node_name
-from jetbridge.virt.nodedev import NodeDevice, PciFunction, parse_node_device
+from jetbridge.virt.nodedev import parse_node_device
+from jetbridge.virt.nodedev_types import NodeDevice, PciFunction
 from jetbridge.virt.simulated.documents import (
     Function,
     computer_document,

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import uuid as uuids
 
-from jetbridge.virt.nodedev import NodeDevice, parse_node_device
+from jetbridge.virt.nodedev import parse_node_device
+from jetbridge.virt.nodedev_types import NodeDevice
 from jetbridge.virt.simulated.documents import mdev_document
 from jetbridge.virt.simulated.machine import SimulatedMachine
 from jetbridge.virt.simulated.rules import Refused

@@ -12,7 +12,8 @@ from jetbridge.files.replaced import replaced_code
 from jetbridge.model.fleet import VgpuTypeSpec
 from jetbridge.pci.device import DeviceType
 from jetbridge.virt.apparmor import Denial
-from jetbridge.virt.nodedev import MdevType, NodeDevice, parse_node_device
+from jetbridge.virt.nodedev import parse_node_device
+from jetbridge.virt.nodedev_types import MdevType, NodeDevice
 from jetbridge.virt.open_devices import DeviceUsers, OpenDevice
 from jetbridge.virt.simulated.hardware import Part
 

@@ -29,8 +29,8 @@ def test_a_provider_is_kept_as_it_was_written(database: Database) -> None:
     moved = replace(CARD, generation=4, traits=frozenset())
     database.write(lambda conn: providers.save(conn, [moved], now=NOW))
     with database.read() as conn:
-        assert providers.of_node(conn, 7) == providers.named(conn, [CARD.name]) == [moved]
-        assert providers.of_node(conn, 8) == providers.named(conn, []) == []
+        assert providers.of_node(conn, 7) == [moved]
+        assert providers.of_node(conn, 8) == []
     database.write(lambda conn: providers.forget(conn, [CARD.uuid]))
     with database.read() as conn:
         assert providers.of_node(conn, 7) == []

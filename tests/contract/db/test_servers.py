@@ -14,7 +14,7 @@ import pytest
 from jetbridge.db import actions, faults, server_labels, servers
 from jetbridge.db.engine import Database
 from jetbridge.db.paging import Page
-from jetbridge.db.servers import ServerFilter
+from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Invalid, ServerNotFound
 from jetbridge.model import states
 from jetbridge.model.server import NetworkRequest, PowerState, Server, TaskState, VmState

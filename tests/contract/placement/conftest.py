@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.config.settings import Settings
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.journey.spans import HopTracer
 from jetbridge.model.events import HopEvent
 from jetbridge.placement.client import PlacementClient

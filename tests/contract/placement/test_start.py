@@ -11,10 +11,10 @@ from pathlib import Path
 import httpx
 import pytest
 
-from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, JetbridgeError
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.service.allinone import AllInOne
 from jetbridge.service.api import ApiProcess
 from jetbridge.service.placement import EmbeddedPlacement, spawn_process

@@ -7,7 +7,7 @@ from jetbridge.compute.devices.base import AuditFinding, Contribution, DeviceDri
 from jetbridge.db.tables import dongles
 from jetbridge.errors import ComputeResourcesUnavailable
 from jetbridge.model.provider import Inventory, Provider
-from jetbridge.placement.groups import OWNER_TRAIT
+from jetbridge.model.request_group import OWNER_TRAIT
 from jetbridge.virt.guest import GuestDevices, PciHostdev, read_address
 
 _t = dongles.c

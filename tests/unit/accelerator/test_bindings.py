@@ -15,7 +15,6 @@ from jetbridge.accelerator.inventory import declared
 from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.accelerator.session import external_adapter
 from jetbridge.api.app import create_accelerator_app
-from jetbridge.api.middleware.auth import Authenticator
 from jetbridge.conductor import orphans
 from jetbridge.config.settings import Settings
 from jetbridge.db import accelerators, compute_nodes, server_arqs, servers
@@ -23,6 +22,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import AcceleratorRequestBindingFailed, AcceleratorRequestOpFailed
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.accelerator import ServerArq
 from jetbridge.model.context import RequestContext
 from jetbridge.service.accelerators import LoopbackServer

@@ -17,11 +17,12 @@ from fastapi.testclient import TestClient
 
 from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.api import errors
-from jetbridge.api.middleware.auth import AuthenticationMiddleware, Authenticator
+from jetbridge.api.middleware.auth import AuthenticationMiddleware
 from jetbridge.api.middleware.guards import HostGuard
 from jetbridge.api.middleware.http import RequestMiddleware
 from jetbridge.api.services import ApiServices
 from jetbridge.config.settings import Settings
+from jetbridge.identity.authenticator import Authenticator
 from jetbridge.image.store import ImageDirectory
 from jetbridge.placement.client import PlacementClient
 from jetbridge.rpc.inprocess import InProcessBus

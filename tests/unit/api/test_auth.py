@@ -17,9 +17,11 @@ from hypothesis import strategies as st
 
 from jetbridge.api.call import ContextOf
 from jetbridge.api.identity import routes as identity
-from jetbridge.api.middleware.auth import TOKEN_SECONDS, Authenticator, basic_credentials, read_password_file
+from jetbridge.api.middleware.auth import basic_credentials
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, Unauthorized
+from jetbridge.identity.authenticator import TOKEN_SECONDS, Authenticator
+from jetbridge.identity.users import read_password_file
 from jetbridge.model.context import ADMIN_ID
 from tests.unit.api.app import Api, PasswordFile, basic, open_api
 

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import yaml
 
-from jetbridge.api.middleware.auth import Authenticator, read_password_file
+from jetbridge.identity.authenticator import Authenticator
+from jetbridge.identity.users import read_password_file
 
 PAGE = (Path(__file__).parents[3] / "docs" / "how-to/authentication.md").read_text()
 

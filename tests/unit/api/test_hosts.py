@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from jetbridge.api.middleware.auth import stable_id
 from jetbridge.db import servers
 from jetbridge.db import services as service_rows
 from jetbridge.model.context import ADMIN_ID
+from jetbridge.model.user import stable_id
 from tests.unit.api.app import PasswordFile
 from tests.unit.api.clouds import Cloud, message, open_cloud
 

@@ -20,11 +20,11 @@ from jetbridge.api.microversions import (
     parse_version,
     shape,
 )
-from jetbridge.api.policy import RULES
 from jetbridge.api.version_table import REQUEST_FIELDS, ROUTES, VIEW_FIELDS, VersionRange
 from jetbridge.db import flavors, servers
 from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.context import ADMIN_ID, RequestContext
+from jetbridge.policy.rules import RULES
 from tests.unit.api.clouds import Cloud, message
 
 VERSION_HEADER, LEGACY_VERSION_HEADER = "openstack-api-version", "x-openstack-nova-api-version"

@@ -2,8 +2,8 @@
 
 import pytest
 
-from jetbridge.api.middleware.auth import read_password_file
 from jetbridge.errors import InvalidConfiguration
+from jetbridge.identity.users import read_password_file
 
 HASH = "$2b$04$" + "a" * 53
 

@@ -14,8 +14,8 @@ from jetbridge.core.survey import inventory_of, read_through
 from jetbridge.diagnose.probe import probe_through
 from jetbridge.diagnose.record import record
 from jetbridge.errors import ComputeResourcesUnavailable, HypervisorUnavailable
-from jetbridge.virt.guest import hostdev_xml
 from jetbridge.virt.simulated import open_fleet_host
+from tests.device_xml import hostdev_xml
 
 FLEET = Path(__file__).parents[3] / "examples/fleet.yaml"
 T4 = {"vendor_id": "10de", "product_id": "1eb8"}

@@ -1,4 +1,4 @@
-"""The examples of the library's page, today's and the released ones."""
+"""The examples of the library's page."""
 
 import re
 import subprocess
@@ -9,7 +9,6 @@ import pytest
 
 ROOT = Path(__file__).parents[3]
 PAGE = ROOT / "docs/how-to/core-library.md"
-RELEASED_PAGE = ROOT / "tests/data/released-34336089-core-library.md"
 
 
 def blocks(page, kind):
@@ -30,12 +29,6 @@ def test_each_example_runs_alone_and_prints_what_the_page_shows(number):
 def test_the_first_example_is_short_and_gives_a_hostdev():
     assert len(blocks(PAGE, "python")[0].splitlines()) < 20
     assert "<hostdev" in blocks(PAGE, "text")[0]
-
-
-def test_the_released_example_prints_what_its_page_showed():
-    shown = "".join(blocks(RELEASED_PAGE, "text"))
-    assert output_of("".join(blocks(RELEASED_PAGE, "python"))) == shown
-    assert "<hostdev" in shown
 
 
 def test_the_import_loads_no_database_web_or_openstack_library():

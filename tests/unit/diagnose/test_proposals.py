@@ -9,8 +9,9 @@ from jetbridge.config.settings import Settings
 from jetbridge.diagnose.doctor import examine
 from jetbridge.diagnose.machine import Hardware, Machine
 from jetbridge.diagnose.probe import Probe
-from jetbridge.install.gpus import HostSize, find_gpus, propose_flavors
+from jetbridge.install.gpus import find_gpus, propose_flavors
 from jetbridge.install.plan import plan_files
+from jetbridge.model.gpu_flavor import HostSize
 from jetbridge.pci.iommu import derive_wiring
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.scan import scan

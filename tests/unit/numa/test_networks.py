@@ -10,7 +10,7 @@ import pytest
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.numa.fit import ServerFit, fit_server
 from jetbridge.numa.networks import PhysnetOptions, with_networks
-from jetbridge.numa.serial import topology_from_json, topology_to_json
+from jetbridge.numa.serial import guest_topology_from_json, host_topology_from_json, topology_to_json
 from jetbridge.numa.topology import GuestTopology, HostTopology
 from jetbridge.numa.usage import with_usage
 from jetbridge.pci.fit import Refusal
@@ -94,9 +94,9 @@ def test_device_affinity_refusal_comes_before_the_network_refusal() -> None:
 
 def test_networks_survive_serialisation_and_usage_accounting() -> None:
     requested = guest_on_networks(1, "net1", tunnels=True)
-    assert topology_from_json(topology_to_json(requested)) == requested
+    assert guest_topology_from_json(topology_to_json(requested)) == requested
     topology = host_with_networks(tunnel=(1,))
-    assert topology_from_json(topology_to_json(topology)) == topology
+    assert host_topology_from_json(topology_to_json(topology)) == topology
     placed = fit_server(topology, requested, (), ())
     assert isinstance(placed, ServerFit)
     assert placed.guest is not None

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 from jetbridge.numa.fit import ServerFit, fit_server
-from jetbridge.numa.serial import topology_from_json, topology_to_json
+from jetbridge.numa.serial import guest_topology_from_json, host_topology_from_json, topology_to_json
 from jetbridge.numa.topology import GuestTopology, HostCell, HostTopology, PagePool
 from jetbridge.numa.usage import with_usage
 from tests.unit.numa.build import guest, host, host_cell
@@ -74,23 +74,19 @@ def test_a_guest_that_is_not_placed_or_whose_cell_is_gone_holds_nothing() -> Non
 )
 def test_topology_survives_a_json_round_trip(topology: HostTopology | GuestTopology) -> None:
     stored = json.dumps(topology_to_json(topology), sort_keys=True)
-    again = topology_from_json(json.loads(stored))
+    from_json = host_topology_from_json if isinstance(topology, HostTopology) else guest_topology_from_json
+    again = from_json(json.loads(stored))
     assert again == topology
     assert json.dumps(topology_to_json(again), sort_keys=True) == stored
 
 
 def test_missing_json_keys_are_read_as_defaults() -> None:
     cell = {"id": 0, "cpus": [0], "pinnable": [], "memory_mb": 512, "pages": [{"size_kb": 4, "total": 131072}]}
-    assert topology_from_json({"kind": "host", "cells": [cell]}) == host(
+    assert host_topology_from_json({"kind": "host", "cells": [cell]}) == host(
         replace(host_cell(0, shared=1, memory_mb=512, pages=[[4, 131072]]), siblings=(), socket=None)
     )
-    assert topology_from_json({"kind": "host", "cells": [{**cell, "pages": []}]}) == host(
+    assert host_topology_from_json({"kind": "host", "cells": [{**cell, "pages": []}]}) == host(
         HostCell(id=0, cpus=frozenset({0}), pinnable=frozenset(), memory_mb=512)
     )
     guest_cell = {"id": 0, "cpus": [0], "pinned_cpus": [], "memory_mb": 512}
-    assert topology_from_json({"kind": "guest", "cells": [guest_cell]}) == guest(shared=1, memory_mb=512)
-
-
-def test_unknown_topology_kind_is_refused() -> None:
-    with pytest.raises(ValueError, match="kind='flock'"):
-        topology_from_json({"kind": "flock", "cells": []})
+    assert guest_topology_from_json({"kind": "guest", "cells": [guest_cell]}) == guest(shared=1, memory_mb=512)

@@ -8,9 +8,10 @@ import pytest
 
 from jetbridge.errors import PciDeviceRequestFailed
 from jetbridge.pci.device import Condition, DeviceType, Status
-from jetbridge.pci.fit import AffinityCells, Choice, PoolPick, Refusal, acceptable, fit, pick_devices, refusal
+from jetbridge.pci.fit import AffinityCells, Choice, PoolPick, Refusal, fit, pick_devices, refusal
 from jetbridge.pci.pool import pool_order, pools_of
 from jetbridge.pci.request import PciRequest, ProviderChoice
+from tests.acceptable_pools import acceptable
 from tests.unit.pci.build import cases, device, pool, request
 
 

@@ -15,7 +15,7 @@ from jetbridge.cli.main import run
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.fit import fit, pick_devices
-from jetbridge.pci.health import DeviceState, HealthRecord, faulty_devices_in, next_record
+from jetbridge.pci.health import DeviceState, HealthRecord, next_record
 from jetbridge.pci.nvlink import ListedPartition, managed_fabric, parse_groups, parse_module_ids
 from jetbridge.pci.pool import pools_of
 from jetbridge.pci.renumber import find_moves, new_address
@@ -25,29 +25,6 @@ from tests.servers import fmpm
 
 GPU = "0000:10:00.0"
 QEMU_ERROR_PREFIX = f'qemu-system-x86_64: -device {{"driver":"vfio-pci","host":"{GPU}","bus":"pci.4"}}: '
-
-
-@pytest.mark.parametrize(
-    ("error", "is_blamed"),
-    [
-        (f"internal error: Unknown PCI header type '127' for device '{GPU}'", True),
-        (f"{QEMU_ERROR_PREFIX}vfio {GPU}: error getting device from group 7: Input/output error", True),
-        (f"{QEMU_ERROR_PREFIX}vfio {GPU}: failed to setup container for group 7: Cannot allocate memory", False),
-        (f"{QEMU_ERROR_PREFIX}Bus 'pci.4' not found", False),
-        (f"{QEMU_ERROR_PREFIX}vfio {GPU}: Failed to set vIOMMU: aw-bits 48 > host aw-bits 39", False),
-        (f"{QEMU_ERROR_PREFIX}vfio {GPU}: an error of a future QEMU", False),
-        (f"{QEMU_ERROR_PREFIX}vfio {GPU}: error getting device from group 7: Device or resource busy", False),
-        (
-            f"Unable to reset PCI device {GPU}: Active 0000:11:00.0 devices on bus with {GPU}, not doing bus reset",
-            False,
-        ),
-        (f"Unable to reset PCI device {GPU}: no FLR, PM reset or bus reset available", True),
-        (f"PCI device {GPU} is in use by driver QEMU, domain other", False),
-        (f"vfio: Cannot reset device {GPU}, no available reset mechanism.\nqemu: could not load kernel", False),
-    ],
-)
-def test_only_errors_of_the_device_are_blamed_on_it(error, is_blamed):
-    assert faulty_devices_in(error, [GPU, "0000:11:00.0"]) == [GPU] * is_blamed
 
 
 def devices_on_switch(switch, product, count, **extra):

@@ -13,7 +13,6 @@ from jetbridge.pci.pool import pools_of
 from jetbridge.pci.port import (
     ACCELERATOR_VNICS,
     DEVICE_VNICS,
-    PASSED_THROUGH,
     PortAttributes,
     VnicType,
     binding_profile,
@@ -69,7 +68,6 @@ def test_other_ports_take_no_device_of_a_pool(kind: str) -> None:
 
 def test_vnic_types_are_classified() -> None:
     assert {str(kind) for kind in ACCELERATOR_VNICS} == {"accelerator-direct", "accelerator-direct-physical"}
-    assert {str(kind) for kind in PASSED_THROUGH} == {"direct", "direct-physical", "remote-managed"}
     assert len(VnicType) == len(DEVICE_VNICS) + len(ACCELERATOR_VNICS) + 1
 
 

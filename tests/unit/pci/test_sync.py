@@ -16,7 +16,6 @@ from jetbridge.pci.sync import (
     SyncWarning,
     WarningKind,
     after_free,
-    mark_known,
     mark_unknown,
     synchronise,
 )
@@ -383,7 +382,6 @@ def test_a_failed_probe_offers_and_frees_nothing() -> None:
     assert changed[0].instance_uuid == "A"
     assert pools_of(changed) == ()
     assert mark_unknown(changed) == ()
-    assert mark_known([*changed, held, cleaning]) == (devices[CARDS[0]], devices[CARDS[3]])
 
 
 def test_a_complete_report_makes_a_host_known_again() -> None:

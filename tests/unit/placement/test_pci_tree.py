@@ -8,8 +8,8 @@ import pytest
 
 from jetbridge.errors import PlacementPciException
 from jetbridge.model.provider import ObservedProvider
+from jetbridge.model.request_group import OWNER_TRAIT
 from jetbridge.pci.device import DeviceType, PciDevice, Status
-from jetbridge.placement.groups import OWNER_TRAIT
 from jetbridge.placement.pci_tree import MANAGED, PciTree, pci_tree
 from tests.unit.pci.build import cases, device, specs
 

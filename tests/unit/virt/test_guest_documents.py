@@ -15,18 +15,19 @@ from jetbridge.pci.port import VnicType
 from jetbridge.virt.guest import (
     GuestNic,
     HostAddress,
+    PciHostdev,
     attached_xml,
     build_domain,
     host_backed_paths,
-    hostdev_xml,
     hostdevs_of,
     mdevs_of,
-    nic_xml,
     parse_domain,
     read_address,
     uses_nvram,
 )
+from jetbridge.virt.guest.hostdevs import hostdev_text
 from jetbridge.virt.guest.mapping import parse_cpu_set, read, to_text
+from jetbridge.virt.guest.nics import element_of, element_xml
 from tests.unit.virt.guests import MDEVS, NICS, device, golden_cases, port_nics, request, translate
 
 GOLDEN = Path(__file__).parent / "golden"
@@ -69,12 +70,14 @@ def element_schema(name: str) -> etree.RelaxNG:
 
 def test_libvirt_schema_accepts_a_hostdev_alone() -> None:
     schema = element_schema("hostdev")
-    assert schema.validate(etree.fromstring(hostdev_xml("0000:3b:00.4", managed=False))), schema.error_log
+    assert schema.validate(
+        etree.fromstring(hostdev_text(PciHostdev(managed=False, source=read_address("0000:3b:00.4"))))
+    ), schema.error_log
 
 
 @pytest.mark.parametrize("nic", [*NICS, *port_nics().values()], ids=lambda nic: str(nic.vnic_type))
 def test_libvirt_schema_accepts_a_nic_alone(nic: GuestNic) -> None:
-    xml = nic_xml(nic)
+    xml = element_xml(element_of(nic, "virtio"))
     whole = nic.vnic_type in (VnicType.DIRECT_PHYSICAL, VnicType.ACCELERATOR_DIRECT_PHYSICAL)
     schema = element_schema("hostdev" if whole else "interface")
     assert schema.validate(etree.fromstring(xml)), schema.error_log
@@ -85,7 +88,7 @@ def test_a_nic_is_found_again_in_its_domain(nic: GuestNic) -> None:
     xml = build_domain(translate(nics=(*NICS, *port_nics().values())).guest)
     found = attached_xml(xml, nic.mac.upper(), nic.address)
     assert found is not None
-    assert found.split() == nic_xml(nic).split()
+    assert found.split() == element_xml(element_of(nic, "virtio")).split()
     assert attached_xml(xml, "fa:16:3e:ff:ff:ff", "0000:00:1f.7") is None
 
 
@@ -97,7 +100,9 @@ def test_host_paths_and_devices_are_read_from_the_domain() -> None:
 
 
 def test_hostdev_xml_has_the_standard_form() -> None:
-    written = " ".join(hostdev_xml("0000:3b:00.4", managed=False).split()).replace("> <", "><")
+    written = " ".join(hostdev_text(PciHostdev(managed=False, source=read_address("0000:3b:00.4"))).split()).replace(
+        "> <", "><"
+    )
     assert written == (
         '<hostdev mode="subsystem" type="pci" managed="no"><source>'
         '<address domain="0x0000" bus="0x3b" slot="0x00" function="0x4"/></source></hostdev>'

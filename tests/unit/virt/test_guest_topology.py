@@ -5,8 +5,9 @@ from dataclasses import replace
 import pytest
 
 from jetbridge.errors import ComputeResourcesUnavailable, NotSupported
+from jetbridge.pci.guest_tree import DeviceFacts
 from jetbridge.virt.guest import GuestOptions, build_domain, parse_domain
-from jetbridge.virt.guest.pci_layout import DeviceFacts, with_pci_layout
+from jetbridge.virt.guest.pci_layout import with_pci_layout
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.sizing import with_address_space, with_vcpu_support
 from jetbridge.virt.guest.spec import Cpu, CpuTopology

@@ -2,9 +2,10 @@
 
 import pytest
 
+from jetbridge.pci.guest_tree import DeviceFacts
 from jetbridge.virt.guest import build_domain, parse_domain
 from jetbridge.virt.guest.layout import layout_of
-from jetbridge.virt.guest.pci_layout import DeviceFacts, with_pci_layout
+from jetbridge.virt.guest.pci_layout import with_pci_layout
 from jetbridge.virt.guest.regenerate import keep_layout, keep_moved_layout, with_released_devices
 from jetbridge.virt.guest.spec import Disk
 from jetbridge.virt.guest.vacate import vacated

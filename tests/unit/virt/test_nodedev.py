@@ -11,7 +11,8 @@ from hypothesis import strategies as st
 from jetbridge.errors import InvalidNodeDevice, ProbeFailed
 from jetbridge.pci.device import DeviceType
 from jetbridge.virt.children import PCI_DEVICES, paths_of
-from jetbridge.virt.nodedev import NodeDevice, check_complete, host_report, parse_node_device
+from jetbridge.virt.nodedev import check_complete, host_report, parse_node_device
+from jetbridge.virt.nodedev_types import NodeDevice
 from tests.unit.virt.fleets import LAB, open_simulated_host
 
 VF_REPORT = {

@@ -1,7 +1,8 @@
 """A released server's domain loses its devices, and gets equivalent ones back in the right places."""
 
+from jetbridge.pci.guest_tree import DeviceFacts
 from jetbridge.virt.guest import build_domain, hostdevs_of, parse_domain
-from jetbridge.virt.guest.pci_layout import DeviceFacts, with_pci_layout
+from jetbridge.virt.guest.pci_layout import with_pci_layout
 from jetbridge.virt.guest.regenerate import keep_layout
 from jetbridge.virt.guest.vacate import vacated
 from tests.unit.virt.topologies import guest_with, parent_controllers

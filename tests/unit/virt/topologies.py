@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
+from jetbridge.pci.guest_tree import DeviceFacts
 from jetbridge.virt.guest.address import read_address
-from jetbridge.virt.guest.pci_layout import DeviceFacts
 from jetbridge.virt.guest.spec import CellMemory, Cpu, CpuCell, GuestSpec, PciHostdev
 
 MIXED = {

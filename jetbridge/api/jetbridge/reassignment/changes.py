@@ -9,7 +9,7 @@ from jetbridge.api.jetbridge.reassignment import names
 from jetbridge.db import images, owners, servers, volumes
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.db.servers import ServerFilter
+from jetbridge.db.server_filter import ServerFilter
 from jetbridge.identity.resources import People, Resources
 from jetbridge.model.image import Image, ImageStatus, Visibility
 from jetbridge.model.local_volume import LocalVolume

@@ -23,7 +23,7 @@ from jetbridge.db import (
 )
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.db.servers import ServerFilter
+from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Conflict, OverQuota
 from jetbridge.identity.resources import People
 from jetbridge.model import causes

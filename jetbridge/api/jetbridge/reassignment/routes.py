@@ -24,6 +24,7 @@ from jetbridge.identity.directory import Accounts
 from jetbridge.identity.resources import People, Resources
 from jetbridge.model.network import Network
 from jetbridge.model.operation import Operation
+from jetbridge.policy import engine as policy_engine
 from jetbridge.views.reassignment import Reassigned, ReassignmentChange, ReassignmentPlan
 
 logger = logging.getLogger(__name__)
@@ -126,7 +127,9 @@ def _plan(call: Call, conn: Connection, accounts: Accounts, key: str, recipient:
 
 def _recipient(call: Call, accounts: Accounts, key: str) -> Owner:
     user = directory.find(accounts, key).entry.principal
-    if not policy.allowed(replace(user.context(""), policy=call.context.policy), "os_compute_api:servers:create"):
+    if not policy_engine.allowed(
+        replace(user.context(""), policy=call.context.policy), "os_compute_api:servers:create"
+    ):
         raise Invalid(f"User {key!r} may not create servers, and so cannot get any. Name a user with the role member.")
     return Owner(user.user_id, user.project_id)
 

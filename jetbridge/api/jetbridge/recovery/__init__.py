@@ -15,7 +15,3 @@ stages are in ``cli/machine/backups/everything.py``. It ends in the workflow ``r
 rule to ``rules/import_checks.py``, and call it from ``plan`` in ``import_plan.py``, which runs before the upload.
 The docstring of each folder lists its files.
 """
-
-from jetbridge.moved import former_names
-
-__getattr__ = former_names(__name__)

@@ -21,8 +21,7 @@ from pathlib import Path
 from jetbridge.cli.admin import adopt
 from jetbridge.cli.machine.backups import choice, clock
 from jetbridge.cli.machine.backups.control_plane import SavedControlPlane, restore_file
-from jetbridge.cli.machine.backups.data_restore import DataRestore
-from jetbridge.cli.machine.backups.data_restore import Outcome as Outcome
+from jetbridge.cli.machine.backups.data_restore import DataRestore, Outcome
 from jetbridge.cli.machine.backups.night import label
 from jetbridge.cli.machine.backups.plan import Setting
 from jetbridge.cli.machine.backups.restic import Repository, worth_reading

@@ -17,7 +17,7 @@ from jetbridge.cli.shared.times import local_time
 from jetbridge.client.locations import SYSTEM
 
 if TYPE_CHECKING:
-    from jetbridge.cli.machine.backups.everything import Outcome
+    from jetbridge.cli.machine.backups.data_restore import Outcome
     from jetbridge.cli.machine.backups.restic import Repository, Snapshot
     from jetbridge.cli.machine.backups.site import Site
     from jetbridge.client.api import Client

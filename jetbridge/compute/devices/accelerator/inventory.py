@@ -8,12 +8,13 @@ from typing import Any
 
 from jetbridge.accelerator.device_spec import AcceleratorSpec, parse_accelerator_specs
 from jetbridge.accelerator.inventory import Changes, changes, declared, identity_of, mark_held
-from jetbridge.compute.holders import Holders, unknown_holders
+from jetbridge.compute.holders import unknown_holders
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import accelerators, compute_nodes, device_health, server_arqs, used_devices
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError
+from jetbridge.virt.holders import Holders
 from jetbridge.virt.hostfacts import SysfsFacts
 
 logger = logging.getLogger(__name__)

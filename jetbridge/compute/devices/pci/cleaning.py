@@ -14,7 +14,6 @@ from jetbridge.compute.devices.base import Background, FollowUp
 from jetbridge.compute.devices.pci import used
 from jetbridge.compute.devices.pci.one_time_use import after_cleaning
 from jetbridge.compute.devices.pci.used import Functions
-from jetbridge.compute.holders import RUNNING as GUEST_RUNS
 from jetbridge.compute.holders import holders_of
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.host_use import require_unused
@@ -26,6 +25,7 @@ from jetbridge.model.claim import Claim
 from jetbridge.pci.device import Condition
 from jetbridge.pci.used import Clearance, Use, exposed_by
 from jetbridge.virt.cleaner import Outcome
+from jetbridge.virt.holders import RUNNING as GUEST_RUNS
 
 logger = logging.getLogger(__name__)
 

@@ -51,6 +51,7 @@ from jetbridge.model.provider import ObservedProvider
 from jetbridge.model.server import Server
 from jetbridge.pci.assessment import group_in_use, related
 from jetbridge.pci.device import PciDevice
+from jetbridge.pci.guest_tree import DeviceFacts
 from jetbridge.pci.health import group_not_viable
 from jetbridge.pci.iommu import Report
 from jetbridge.pci.report import identity_mismatch
@@ -59,7 +60,6 @@ from jetbridge.pci.start_failures import Cards
 from jetbridge.pci.used import is_drive
 from jetbridge.virt.guest import GuestDevices
 from jetbridge.virt.guest.hostdevs import pci_hostdevs
-from jetbridge.virt.guest.pci_layout import DeviceFacts
 from jetbridge.virt.usage import read_usage
 from jetbridge.virt.vfio import physical_functions_with_vfs
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 
 from jetbridge.compute import guest_warnings, store
 from jetbridge.compute.devices.pci.used import device_use
-from jetbridge.compute.holders import RUNNING, Holders, holders_of
+from jetbridge.compute.holders import holders_of
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import claims, compute_nodes, interfaces, pci_devices, used_devices
 from jetbridge.db.connection import Connection
@@ -16,7 +16,7 @@ from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.port import VnicType
 from jetbridge.virt.connection import DomainInfo
-from jetbridge.virt.holders import changed_conditions, is_used_by_other_guest
+from jetbridge.virt.holders import RUNNING, Holders, changed_conditions, is_used_by_other_guest
 
 logger = logging.getLogger(__name__)
 

@@ -8,11 +8,12 @@ from collections.abc import Iterator, Mapping
 from jetbridge.compute import claims, store
 from jetbridge.compute.devices.base import AuditFinding, HostView
 from jetbridge.compute.devices.pci import assignment
-from jetbridge.compute.holders import Holders, describe_use, holders_of
+from jetbridge.compute.holders import describe_use, holders_of
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import pci_devices
 from jetbridge.model.claim import Claim, Role
 from jetbridge.pci.device import Condition, PciDevice, Status
+from jetbridge.virt.holders import Holders
 
 logger = logging.getLogger(__name__)
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import AuditFinding, HostView
-from jetbridge.compute.holders import RUNNING, unknown_holders
+from jetbridge.compute.holders import unknown_holders
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.db import compute_nodes, nvlink, pci_devices
@@ -19,6 +19,7 @@ from jetbridge.pci.iommu import Reports, is_gpu
 from jetbridge.pci.nvlink import NVIDIA, Fabric, addresses_of, configured_fabric, managed_fabric
 from jetbridge.pci.problem import Problem
 from jetbridge.virt.fabric_manager import FabricManager
+from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from jetbridge.compute.holders import RUNNING
 from jetbridge.pci.used import Clearance, Use, is_drive
 from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.holders import RUNNING
 
 
 @dataclass(frozen=True)

@@ -27,9 +27,9 @@ from jetbridge.mdev.config import VgpuConfig, read_config
 from jetbridge.mdev.values import HostVgpus
 from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import Inventory, ObservedProvider, Provider
+from jetbridge.model.request_group import OWNER_TRAIT
 from jetbridge.pci.lost_cards import is_lost
 from jetbridge.pci.survey import Records
-from jetbridge.placement.groups import OWNER_TRAIT
 from jetbridge.virt.nodedev import check_complete, parse_node_device
 from jetbridge.virt.read_ahead import read_ahead
 from jetbridge.virt.vgpus import VgpuFacts, host_vgpus

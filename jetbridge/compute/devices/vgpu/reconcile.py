@@ -11,7 +11,7 @@ from functools import partial
 from jetbridge.compute import store
 from jetbridge.compute.devices.vgpu import lifecycle
 from jetbridge.compute.devices.vgpu.cards import read_vgpu_config, read_vgpus
-from jetbridge.compute.holders import Holders, holders_of
+from jetbridge.compute.holders import holders_of
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import claims, compute_nodes, vgpus
 from jetbridge.db.connection import Connection
@@ -21,6 +21,7 @@ from jetbridge.mdev.config import VgpuConfig
 from jetbridge.mdev.marks import is_marked
 from jetbridge.mdev.values import HostVgpus, Kind, State, Vgpu
 from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.holders import Holders
 from jetbridge.virt.nodedev import check_complete
 from jetbridge.virt.vgpus import host_vgpus
 

@@ -12,9 +12,9 @@ from alembic import op
 
 from jetbridge.db.clock import utcnow
 from jetbridge.db.types import moment, short_text
+from jetbridge.formats.pci_ids import product_name
 from jetbridge.mdev.values import address_of
 from jetbridge.pci.resource_class import resource_class_name
-from jetbridge.products import product_name
 
 revision = "0013"
 down_revision = "0012"

@@ -1,6 +1,6 @@
 """Expected access to the Identity API and key pairs. ``table.py`` explains the rows."""
 
-from jetbridge.identity.users import stable_id
+from jetbridge.model.user import stable_id
 from tests.system.access.table import (
     ADMIN,
     ANY_USER,

@@ -11,7 +11,8 @@ from lxml import etree
 from jetbridge.config.fleet import templates
 from jetbridge.errors import HypervisorError, InvalidFleet
 from jetbridge.pci.device import DeviceType
-from jetbridge.virt.nodedev import NodeDevice, PciFunction, parse_node_device
+from jetbridge.virt.nodedev import parse_node_device
+from jetbridge.virt.nodedev_types import NodeDevice, PciFunction
 from tests.unit.virt.fleets import LAB, domain, open_simulated_host
 
 SCHEMA = Path("/usr/share/libvirt/schemas/nodedev.rng")

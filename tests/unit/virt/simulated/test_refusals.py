@@ -9,7 +9,8 @@ import pytest
 
 from jetbridge.errors import HypervisorError
 from jetbridge.virt.connection import HypervisorConnection
-from jetbridge.virt.nodedev import PciFunction, parse_node_device
+from jetbridge.virt.nodedev import parse_node_device
+from jetbridge.virt.nodedev_types import PciFunction
 from jetbridge.virt.simulated.rules import read_domain
 from tests.refusals import CASES, Case, guest, says
 from tests.unit.virt.fleets import LAB, open_simulated_host

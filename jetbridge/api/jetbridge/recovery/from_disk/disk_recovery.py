@@ -10,11 +10,11 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
 from jetbridge.api.compute.fit_check import fits_now
 from jetbridge.api.compute.server_create import requested_flavor
 from jetbridge.api.compute.server_workflows import next_spec
-from jetbridge.api.compute.servers import SOURCE
 from jetbridge.api.jetbridge.access import find_server
 from jetbridge.api.jetbridge.recovery.from_disk import guest_volumes, other_copies
 from jetbridge.api.jetbridge.recovery.rules import after_recovery, disk_checks, disk_owner
