@@ -274,7 +274,6 @@ class ComputeAgent:
             **uploads.handlers(self.host),
             "find_missing_data": partial(missing_data.find, self.host),
             "open_tunnel": partial(queries.open_tunnel, self.host),
-            "supports_jobs": self._supports_jobs,
             "job_script": self._job_script,
             "domain_xml": self._domain_xml,
             "update_resources": self._update_resources,
@@ -324,9 +323,6 @@ class ComputeAgent:
         if length is not None:
             text = "\n".join(text.removesuffix("\n").split("\n")[-length:]) if length > 0 else ""
         return {"output": text}
-
-    def _supports_jobs(self, context: RequestContext, payload: payloads.OneServer) -> replies.Support:
-        return {"supported": jobs.is_supported(self.host, self._require_server(payload["server_uuid"]))}
 
     def _job_script(self, context: RequestContext, payload: payloads.OneServer) -> replies.JobScript:
         script = jobs.script_for_ssh(self.host, context, self._require_server(payload["server_uuid"]))

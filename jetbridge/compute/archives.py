@@ -75,10 +75,7 @@ class Archives:
                 "interruption": None,
             }
         with _locked_request(self._host, payload["uuid"], payload["export"]) as request:
-            try:
-                found = self._host.connection.exports.condition(request)
-            except NotSupported:  # an older agent
-                return {"fingerprint": None, "streams": False, "interruption": None}
+            found = self._host.connection.exports.condition(request)
         return {"fingerprint": found.fingerprint, "streams": found.streams, "interruption": found.interruption}
 
     def prepare(self, context: RequestContext, payload: payloads.PrepareArchive) -> replies.Done:

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from jetbridge.compute import gpu_errors, panics, recipes, store
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.errors import JetbridgeError, NotSupported
+from jetbridge.errors import JetbridgeError
 from jetbridge.model.server import PowerState, Server, TaskState
 
 logger = logging.getLogger(__name__)
@@ -27,18 +27,12 @@ def check(host: AgentHost, placed: Iterable[Server]) -> None:
     running = {server.uuid: server for server in placed if server.power_state is PowerState.RUNNING}
     for uuid in host.read_consoles.keys() - running.keys():
         host.read_consoles.pop(uuid, None)
-    stamps = _stamps(host, [server.folder for server in running.values()])
+    folders = [server.folder for server in running.values()]
+    stamps = host.connection.folders.console_log_stamps(folders) if folders else {}
     for uuid, server in running.items():
         stamp = stamps.get(server.folder)
         if host.read_consoles.get(uuid) != (stamp, server.recipe_report):
             _check(host, server, stamp)
-
-
-def _stamps(host: AgentHost, folders: list[str]) -> dict[str, str]:
-    try:
-        return host.connection.folders.console_log_stamps(folders) if folders else {}
-    except NotSupported:  # an older agent, whose logs are read each time
-        return {}
 
 
 def _check(host: AgentHost, seen: Server, stamp: str | None = None) -> bool:

@@ -5,16 +5,14 @@ from __future__ import annotations
 import logging
 import re
 from collections.abc import Callable, Collection, Iterable
-from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 from functools import partial
 
 from jetbridge.compute import peers, relays, space, volume_files
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.errors import HypervisorError, JetbridgeError, NotSupported
+from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.limits import IMAGE_BYTES
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import is_loopback
 from jetbridge.model.server import Server
 from jetbridge.model.space import GIB
 from jetbridge.rpc import payloads, replies
@@ -40,9 +38,8 @@ def handle_export(host: AgentHost, context: RequestContext, payload: payloads.Ex
 def handle_open(host: AgentHost, context: RequestContext, payload: payloads.OpenDisk) -> replies.DataEndpoint:
     """Serve ``open_disk``: offer one of those files on a one-time port."""
     _require_owner(host, payload["server_uuid"], payload["storage"])
-    sparse = payload.get("sparse", False) and not relays.has_old_agent(host)
     serve = partial(host.connection.disks.relay, payload["storage"], payload["name"], payload["with_base"])
-    return relays.offer(host, lambda address, tls: serve(address, sparse, tls), may_encrypt=sparse)
+    return relays.offer(host, lambda address, tls: serve(address, sparse=True, tls=tls))
 
 
 def handle_measure(host: AgentHost, context: RequestContext, payload: payloads.MeasureDisks) -> replies.DiskUsage:
@@ -54,8 +51,7 @@ def handle_measure(host: AgentHost, context: RequestContext, payload: payloads.M
         "volume_bytes": volume_files.allocated_by(host, payload["server_uuid"]),
     }
     if payload.get("virtual_sizes"):
-        with suppress(NotSupported):  # an older agent
-            usage["virtual_sizes"] = disks.virtual_sizes(payload["storage"])
+        usage["virtual_sizes"] = disks.virtual_sizes(payload["storage"])
     return usage
 
 
@@ -102,14 +98,13 @@ def copy(
     taken_from: str | None = None,
     only: str | None = None,
     may_link: bool = False,
-    encrypted: bool = False,
 ) -> None:
     """Copy a stopped guest's disks into this host's folder ``target``, verify them and grow the root disk.
 
     The source is only read. With ``source_host`` None, it is read from shared storage without contacting its host.
     ``taken_from`` is the owner of a source that is deleted afterwards. On the same host its files are linked, not copied.
     ``only`` limits the copy to the file of this name. With ``may_link``, disks on shared storage are linked too, so the
-    source does not keep their earlier content. With ``encrypted``, an unencrypted relay is refused.
+    source does not keep their earlier content.
     """
     request = payloads.ExportDisks(server_uuid=taken_from or server.uuid, storage=source)
 
@@ -117,7 +112,7 @@ def copy(
         if source_host in (None, host.name):
             origin = _local_source(host, context, request, may_link=taken_from is not None and source_host is not None)
         else:
-            origin = _remote_source(host, context, request, str(source_host), encrypted=encrypted)
+            origin = _remote_source(host, context, request, str(source_host))
             if may_link and is_reachable(host, server, source):
                 _link_shared_disks(host, context, server, origin, target)
         _copy(host, context, server, origin, target, progress, only)
@@ -152,9 +147,7 @@ def _local_source(
     return _Source([DiskExport(**each) for each in exported["files"]], lambda *_: remote, host.joined, may_link)
 
 
-def _remote_source(
-    host: AgentHost, context: RequestContext, request: payloads.ExportDisks, name: str, *, encrypted: bool
-) -> _Source:
+def _remote_source(host: AgentHost, context: RequestContext, request: payloads.ExportDisks, name: str) -> _Source:
     """Describe a folder of the host ``name``. A relay replaces SSH if either host is joined, and so has no keys."""
     ask = partial(host.bus.call, context, "compute", source=host.source, server=name)
     exported = ask("export_disks", request)
@@ -168,12 +161,8 @@ def _remote_source(
     def connect(file: DiskExport, with_base: bool) -> Remote:
         if not (untrusted or host.joined):
             return Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
-        wanted = {"name": file.name, "with_base": with_base, "sparse": not relays.has_old_agent(host)}
+        wanted = {"name": file.name, "with_base": with_base}
         relay = Relay(**ask("open_disk", {**request, **wanted}))
-        if encrypted and relay.certificate is None and not is_loopback(relay.address):
-            old = name if wanted["sparse"] else host.name
-            reason = f"the agent on host {old} is too old to encrypt the copy. Upgrade Jetbridge on {old}"
-            raise HypervisorError(operation="copying the disks", host=host.name, reason=reason)
         return Remote(name, relay=relay, min_free_mb=host.settings.min_free_disk_mb)
 
     return _Source(files, connect, untrusted)

@@ -48,7 +48,6 @@ from jetbridge.errors import (
     Invalid,
     JetbridgeError,
     NotFound,
-    NotSupported,
 )
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT
@@ -60,7 +59,6 @@ from jetbridge.model.load import reports_load
 from jetbridge.model.machine_type import family_of, nearest_offered
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
-from jetbridge.numa.preference import NodePreference
 from jetbridge.virt.capabilities import machine_types, parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
@@ -486,7 +484,7 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int, x
     for attempt in count(1):
         try:
             with host.hypervisor_span(context, "start_domain", server.uuid, domain=server.domain_name):
-                _start_near(host, ownership.own_domain(host, server), xml, near, nodes)
+                host.connection.start_domain(ownership.own_domain(host, server), xml, near, nodes)
         except HypervisorError as error:
             if not has_folder:  # the hypervisor's error would only name a file
                 ownership.require_folder(host, server)
@@ -510,15 +508,6 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int, x
             time.sleep(BUSY_GROUP_SECONDS)
         else:
             return
-
-
-def _start_near(
-    host: AgentHost, name: str, xml: str | None, near: NodePreference | None, nodes: tuple[NodePreference, ...]
-) -> None:
-    try:
-        host.connection.start_domain(name, xml, near, nodes)
-    except NotSupported:  # an older agent, which leaves the choice of nodes to the kernel
-        host.connection.start_domain(name, xml)
 
 
 def _options(host: AgentHost, node: ComputeNode) -> GuestOptions:

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import compute_nodes, fleet_health
 from jetbridge.db.compute_nodes import HostProblems
-from jetbridge.errors import HypervisorError, JetbridgeError, NotSupported
+from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.model.network_problems import BETWEEN_HOSTS, CUTTING_OFF
 from jetbridge.virt.connection import HostFiles
 
@@ -22,10 +22,7 @@ def helper_problem(files: HostFiles) -> str | None:
 
 
 def _bounded_answer(check: Callable[[], str | None]) -> str | None:
-    try:
-        answer = check()
-    except NotSupported:  # a joined agent of an earlier release
-        return None
+    answer = check()
     return answer and answer[:MAX_PROBLEM_CHARACTERS]
 
 

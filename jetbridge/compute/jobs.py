@@ -15,7 +15,7 @@ from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import jobs, operations, servers
 from jetbridge.db.connection import Connection
-from jetbridge.errors import BuildAborted, Conflict, JetbridgeError, NotSupported, ServerNotFound
+from jetbridge.errors import BuildAborted, Conflict, JetbridgeError, ServerNotFound
 from jetbridge.model import job_report, kernel_panic
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import Eviction
@@ -31,17 +31,6 @@ from jetbridge.virt.in_guest.recipe_script import GuestJob, recipe_script
 logger = logging.getLogger(__name__)
 
 
-def is_supported(host: AgentHost, server: Server) -> bool:
-    """Return whether the host can follow a job. An older joined agent cannot."""
-    try:
-        host.connection.console_lines(server.folder, job_report.PREFIX)
-    except NotSupported:
-        return False
-    except JetbridgeError as error:  # a start creates the log anew
-        logger.info("Could not read the console of server %s: %s", server.uuid, error)
-    return True
-
-
 def must_be_watched(server: Server) -> bool:
     job = server.job
     return job is not None and job.is_open and job.state is not JobState.QUEUED
@@ -55,9 +44,6 @@ def before_start(host: AgentHost, context: RequestContext, server: Server) -> Se
         return job
     if not job.is_due(context.request_id):
         raise BuildAborted("The server is not started again, because its job has already begun")
-    if not is_supported(host, server):
-        _change(host, server, lambda job: replace(job, cause=Cause.OLD_AGENT.value))
-        raise Conflict("Jetbridge on the server's host is too old for jobs. An administrator must upgrade it")
     return _change(host, server, lambda job: replace(job, state=JobState.STARTING, may_be_on_drive=True, cause=None))
 
 

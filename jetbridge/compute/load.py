@@ -8,7 +8,6 @@ from __future__ import annotations
 import logging
 import threading
 from collections.abc import Mapping
-from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
 
@@ -16,7 +15,7 @@ from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import guest_warnings, load
 from jetbridge.db.connection import Connection
-from jetbridge.errors import JetbridgeError, NotSupported
+from jetbridge.errors import JetbridgeError
 from jetbridge.model import idle, xid
 from jetbridge.model.gpu_report import Watch, watched
 from jetbridge.model.load import TAIL_BYTES, Counters, Load, Meter, Sample, measure, measure_stopped, reports_load
@@ -42,8 +41,6 @@ class LoadSampler:
         with self._lock:
             try:
                 self._sample(view)
-            except NotSupported as error:
-                logger.debug("Host %s reports no load: %s", self._host.name, error)
             except JetbridgeError as error:
                 self._meters = {}  # the lost sample may have shown activity
                 logger.warning("Could not record the load on host %s; will retry: %s", self._host.name, error)
@@ -84,8 +81,7 @@ def before_start(host: AgentHost, server: Server) -> None:
     """Drop the reports of the guest's previous run, which may have had other GPUs."""
     if not reports_load(server.flavor):
         return
-    with suppress(NotSupported):  # an older agent cannot read the reports either
-        host.connection.load.reset_reports(server.folder)
+    host.connection.load.reset_reports(server.folder)
     if server.launched_at is not None:
         host.database.write(partial(_forget_gpus, server.uuid))
 

@@ -76,7 +76,7 @@ def moved_here(host: AgentHost) -> list[UnusedDisk]:
 
 def leftover_copies(host: AgentHost) -> list[UnusedDisk]:
     """Return the inactive files that no row explains. Raises ``HypervisorError``."""
-    listed = [] if volume_files.folder_problem(host) else volume_records.inactive_files(host) or []
+    listed = [] if volume_files.folder_problem(host) else host.connection.volumes.inactive_files()
     found = []
     for file in [each for each in listed if not each.partial and is_uuid(each.volume_id) and is_uuid(each.key)][
         : limits.LOST_DISKS.maximum

@@ -30,7 +30,7 @@ def find(host: AgentHost, context: RequestContext, payload: payloads.Empty) -> r
         raise Conflict(f"The host cannot use its volumes: {problem}")
     present = {each.id for each in volume_records.entries(host)} if with_data else set()
     if set(with_data) - present:
-        present |= {each.volume_id for each in volume_records.inactive_files(host) or ()}  # a move has the file
+        present |= {each.volume_id for each in host.connection.volumes.inactive_files()}  # a move has the file
     without_disks = [each.uuid for each in placed if not ownership.owns_folder(host, each)]
     for uuid in without_disks:
         guest_warnings.add_until_redefined(host, uuid, _DISKS_MISSING)

@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING
 from jetbridge.compute.network_feed import Planned
 from jetbridge.db import host_addresses, host_credentials, routed, wireguard_peers
 from jetbridge.db.connection import Connection
-from jetbridge.errors import HypervisorError, JetbridgeError, NotSupported
+from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.model import host_network_plan as plan
-from jetbridge.model.host_network import KEY_PATTERN, HostFacts, LocalNetwork, NetworkUpdate, Peer, for_level
+from jetbridge.model.host_network import KEY_PATTERN, HostFacts, LocalNetwork, Peer
 from jetbridge.model.routed import RoutedState
 
 if TYPE_CHECKING:
@@ -27,11 +27,7 @@ MAX_PROBLEM_CHARACTERS = 500
 
 
 class NetworkSync:
-    """``problem`` says why the last attempt failed.
-
-    ``is_offered`` is False without a routed network, and for an agent of a release without it.
-    ``level`` is the agent's ``HostFacts.level``, once it is known.
-    """
+    """``problem`` says why the last attempt failed. ``is_offered`` is False without a routed network."""
 
     def __init__(self, host: AgentHost) -> None:
         self._host, self._feed = host, host.network_feed
@@ -42,7 +38,6 @@ class NetworkSync:
         self._is_queued, self._retry_at = False, 0.0
         self.problem: str | None = None
         self.is_offered = False
-        self.level: int | None = None
 
     def start(self, background: Callable[[Callable[[], None]], None]) -> None:
         self._background = background
@@ -58,10 +53,7 @@ class NetworkSync:
 
     def require(self) -> None:
         """Return once the host enforces all that is committed. Call before a guest is connected."""
-        try:
-            self._send(even_if_unchanged=True)
-        except NotSupported as error:
-            raise HypervisorError(operation="routing", host=self._host.name, reason=error.message) from error
+        self._send(even_if_unchanged=True)
 
     def catch_up(self) -> None:
         """Send the changes, if there are any. Errors are logged."""
@@ -82,8 +74,7 @@ class NetworkSync:
         except JetbridgeError as error:
             problem = error.message[:MAX_PROBLEM_CHARACTERS]
             if problem != self.problem:
-                level = logging.WARNING if isinstance(error, NotSupported) else logging.ERROR
-                logger.log(level, "Could not update the routed network on host %s: %s", self._host.name, problem)
+                logger.error("Could not update the routed network on host %s: %s", self._host.name, problem)
             self.problem, self._retry_at = problem, time.monotonic() + RETRY_SECONDS
         else:
             self.problem = None
@@ -92,12 +83,8 @@ class NetworkSync:
         host = self._host
         if host.neutron is not None or (state := self._feed.refresh(host.database)) is None:
             return
-        try:
-            facts = host.connection.routing.facts()
-        except NotSupported:
-            self._record(state, HostFacts())
-            raise
-        self.is_offered, self.level = True, facts.level
+        facts = host.connection.routing.facts()
+        self.is_offered = True
         if self._background is not None:
             self._feed.listen(host.name, self._on_poll)
         try:
@@ -116,33 +103,25 @@ class NetworkSync:
             update, local, self._local = planned.update, self._local, None  # unknown, if the call fails
             if update.local == local and not even_if_unchanged:
                 update = replace(update, local=None)
-            if (update.local or update.base != update.version) and not self._apply(update):
+            if (update.local or update.base != update.version) and not host.connection.routing.apply(update):
                 planned = self._feed.plan(host.name, port, None, whole=True)
-                if not self._apply(planned.update):
+                if not host.connection.routing.apply(planned.update):
                     raise HypervisorError(operation="routing", host=host.name, reason="it refused a complete update")
             self._accepted = Planned(planned.serial, replace(planned.update, directory={}))
             self._local = planned.update.local
-
-    def _apply(self, update: NetworkUpdate) -> bool:
-        routing = self._host.connection.routing
-        if self.level is None:
-            self.level = routing.facts().level
-        return routing.apply(for_level(update, self.level))
 
     def _record(self, state: RoutedState, facts: HostFacts) -> None:
         """Write only what has changed, because every host must follow."""
         host, settings = self._host, self._host.settings
         with host.database.read() as conn:
             credential = host_credentials.find(conn, host.name) if host.joined else None
-            stored = wireguard_peers.find(conn, host.name), wireguard_peers.level(conn, host.name)
+            stored = wireguard_peers.find(conn, host.name)
         seen_as = plan.ipv4(credential.address if credential else None)
-        # All that is known of an older agent's host is where it connects from.
-        known = facts if facts.addresses or seen_as is None else HostFacts((seen_as,))
-        addresses, peer = plan.host_addresses(known, state.network.cidr), None
+        addresses, peer = plan.host_addresses(facts, state.network.cidr), None
         if facts.key is not None and KEY_PATTERN.fullmatch(facts.key):
             address = plan.endpoint_address(settings.wireguard_address, addresses, seen_as)
             peer = Peer(facts.key, address, settings.wireguard_port)
-        is_new = peer is not None and (peer, facts.level) != stored
+        is_new = peer is not None and peer != stored
 
         def write(conn: Connection) -> None:
             routed.touch(conn)  # also waits for a revocation in progress
@@ -150,7 +129,7 @@ class NetworkSync:
                 return
             host_addresses.replace(conn, host.name, addresses)
             if peer is not None and is_new:
-                wireguard_peers.save(conn, host.name, peer, facts.level)
+                wireguard_peers.save(conn, host.name, peer)
 
         if is_new or set(addresses) != set(state.host_addresses.get(host.name, ())):
             host.database.write(write)

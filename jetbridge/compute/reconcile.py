@@ -31,7 +31,7 @@ from jetbridge.compute.operations import interface, volumes
 from jetbridge.compute.operations.power import differs, info_of, record_state
 from jetbridge.db import hosts
 from jetbridge.db.compute_nodes import ComputeNode
-from jetbridge.errors import HypervisorError, JetbridgeError, NotSupported
+from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.server import VmState
 
@@ -154,9 +154,8 @@ def _remove_partial_copies(host: AgentHost, view: HostView) -> None:
         with host.locks.try_hold(server.uuid) as free:
             if free and host.connection.folders.owner(server.folder) == server.uuid:
                 host.connection.disks.clear_staging(server.folder)
-                with suppress(NotSupported):  # an older agent puts no scratch file beside a volume
-                    for volume in (each for each in server.local_volumes if each.volume_id):
-                        host.connection.volumes.clear_staging(str(volume.volume_id))
+                for volume in (each for each in server.local_volumes if each.volume_id):
+                    host.connection.volumes.clear_staging(str(volume.volume_id))
 
 
 def _mark_folders_in_service(host: AgentHost, view: HostView) -> None:

@@ -12,7 +12,7 @@ from jetbridge.compute import ownership, store
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import servers
-from jetbridge.errors import DomainNotFound, HypervisorError, NotSupported
+from jetbridge.errors import DomainNotFound, HypervisorError
 from jetbridge.model import states
 from jetbridge.model.disk import is_uuid
 from jetbridge.model.server import Server, VmState
@@ -35,8 +35,7 @@ def discard(host: AgentHost, server: Server) -> None:
     """Delete the files of a rescue system that is off. After a failure, reconciliation tries again."""
     try:
         if ownership.owns_folder(host, server):
-            with suppress(NotSupported):  # an older agent has never made any
-                host.connection.rescues.remove(server.folder)
+            host.connection.rescues.remove(server.folder)
     except HypervisorError as error:
         fields = log_fields(None, server.uuid)
         logger.warning("Could not delete the rescue disk of server %s: %s", server.uuid, error, extra=fields)
@@ -44,9 +43,7 @@ def discard(host: AgentHost, server: Server) -> None:
 
 def reconcile(host: AgentHost, view: HostView) -> bool:
     """Make the idle servers' states agree with their guests. Return whether any changed."""
-    folders: list[str] = []
-    with suppress(NotSupported):
-        folders = host.connection.rescues.folders() if view.servers else []
+    folders = host.connection.rescues.folders() if view.servers else []
     suspects = (each for each in view.servers.values() if each.vm_state is VmState.RESCUED or each.folder in folders)
     return sum(_reconcile(host, each.uuid) for each in suspects if each.uuid not in view.busy) > 0
 

@@ -10,7 +10,7 @@ from pydantic import TypeAdapter
 from jetbridge.compute import disks, space
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import imported_images, operations
-from jetbridge.errors import Conflict, HypervisorError, NotSupported
+from jetbridge.errors import Conflict, HypervisorError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
 from jetbridge.model.upload import UploadedDisk
@@ -49,8 +49,6 @@ def tidy(host: AgentHost, ending: int | None = None) -> None:
     """
     try:
         _tidy(host, ending)
-    except NotSupported:  # an older agent has none
-        pass
     except HypervisorError as error:
         logger.warning("Could not delete the unneeded uploads of host %s; will retry: %s", host.name, error)
 
@@ -73,12 +71,9 @@ def _handle_tidy(host: AgentHost, context: RequestContext, payload: payloads.Emp
     return {}
 
 
-def _check(host: AgentHost, context: RequestContext, payload: payloads.CheckUpload) -> replies.UploadCheck:
+def _check(host: AgentHost, context: RequestContext, payload: payloads.CheckUpload) -> replies.Done:
     """Raise unless the files fit. What an earlier attempt has left is deleted first."""
-    try:
-        _tidy(host)
-    except NotSupported:
-        return {"is_supported": False}
+    _tidy(host)
     guest_bytes = payload["guest_bytes"]
     if volume_bytes := payload["volume_bytes"]:
         facts = host.connection.volumes.facts()
@@ -90,7 +85,7 @@ def _check(host: AgentHost, context: RequestContext, payload: payloads.CheckUplo
             space.require(host, _OPERATION, volume_bytes, facts.path)
     if guest_bytes:
         space.require(host, _OPERATION, guest_bytes)
-    return {"is_supported": True}
+    return {}
 
 
 def _open(host: AgentHost, context: RequestContext, payload: payloads.OpenUpload) -> replies.ConsoleEndpoint:

@@ -20,14 +20,14 @@ from jetbridge.db import lost_disks, volume_space, volumes
 from jetbridge.db import volume_copies as copy_rows
 from jetbridge.db.connection import Connection
 from jetbridge.db.volume_space import VolumeFolder
-from jetbridge.errors import HypervisorError, JetbridgeError, NotSupported
+from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.limits import HOST_VOLUMES
 from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.space import GIB
 from jetbridge.model.volume import VolumeStatus
 from jetbridge.model.volume_copy import CopyRole
-from jetbridge.virt.volumes import PAGE_ENTRIES, InactiveFile, VolumeEntry, digest_of
+from jetbridge.virt.volumes import PAGE_ENTRIES, VolumeEntry, digest_of
 
 logger = logging.getLogger(__name__)
 
@@ -35,11 +35,11 @@ logger = logging.getLogger(__name__)
 def reconcile(host: AgentHost) -> None:
     """Report the folder, and record the files that a restored database lacks. A failure is only logged."""
     try:
-        inactive = inactive_files(host)
-        if _report_folder(host, old_agent=inactive is None) is not None:
+        inactive = host.connection.volumes.inactive_files()
+        if _report_folder(host) is not None:
             return
         volume_copies.tidy(host)
-        volume_copies.remove_partial_files(host, inactive or ())
+        volume_copies.remove_partial_files(host, inactive)
         if files := entries(host):
             with host.database.read() as conn:
                 changed_at = {each.id: each.updated_at for each in volumes.without_metadata(conn, host.name)}
@@ -75,14 +75,6 @@ def entries(host: AgentHost) -> list[VolumeEntry]:
     return found
 
 
-def inactive_files(host: AgentHost) -> list[InactiveFile] | None:
-    """List the copies that no guest can use. Return None if the host's agent is too old to have any."""
-    try:
-        return host.connection.volumes.inactive_files()
-    except NotSupported:
-        return None
-
-
 def _matches_its_row(host: AgentHost, entry: VolumeEntry) -> bool:
     with host.database.read() as conn:
         volume = volumes.find(conn, entry.id)
@@ -91,7 +83,7 @@ def _matches_its_row(host: AgentHost, entry: VolumeEntry) -> bool:
     return (volume.size_gb, digest_of(volume_files.note_of(host, volume))) == (entry.size_gb, entry.note_digest)
 
 
-def _report_folder(host: AgentHost, *, old_agent: bool) -> str | None:
+def _report_folder(host: AgentHost) -> str | None:
     """Store the folder's size and problem if they changed, and return the problem."""
     problem = volume_files.folder_problem(host)
     with host.database.read() as conn:
@@ -103,7 +95,7 @@ def _report_folder(host: AgentHost, *, old_agent: bool) -> str | None:
     else:
         space = host.connection.volumes.space(host.settings.min_free_disk_mb)
         current = VolumeFolder(max(space.total - space.reserve, 0) // GIB)
-    if (current := replace(current, old_agent=old_agent)) != stored:
+    if current != stored:
         if problem is not None:
             logger.error("Host %s cannot use its volumes: %s", host.name, problem)
         host.database.write(lambda conn: volume_space.save_folder(conn, host.name, current))

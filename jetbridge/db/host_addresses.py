@@ -38,7 +38,7 @@ def by_host(conn: Connection) -> dict[str, tuple[HostAddress, ...]]:
 
 
 def known(conn: Connection) -> dict[str, tuple[HostAddress, ...]]:
-    """Like ``by_host``, and with the one known address of each host that reports none, such as an older agent's."""
+    """Like ``by_host``, and with the one known address of each host that reports none."""
     found, nodes = by_host(conn), compute_nodes.c
     for host, address in conn.execute(sa.select(nodes.host, nodes.host_ip).where(nodes.deleted == 0)):
         with suppress(ValueError):

@@ -51,6 +51,12 @@ def joined_hosts(conn: Connection) -> list[str]:
     return list(conn.scalars(sa.select(_t.host).where(_t.credential.is_not(None))))
 
 
+def problems(conn: Connection) -> dict[str, str]:
+    """Return why the agents of hosts with a valid credential are not served, by host."""
+    refused = sa.select(_t.host, _t.problem).where(_t.credential.is_not(None), _t.problem.is_not(None))
+    return dict(conn.execute(refused.order_by(_t.host)).all())
+
+
 def issue(conn: Connection, host: str, token: str, expires_at: datetime) -> None:
     """Replace the host's token. Its credential stays valid until the token is redeemed."""
     values = {"token": token, "token_expires_at": expires_at}

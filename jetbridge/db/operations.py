@@ -46,7 +46,7 @@ IS_BUILD = whose_workflow(lambda each: each.creates and each.subject is Subject.
 def new(instance_uuid: str, kind: str) -> Operation:
     """Return an operation that ``save`` has yet to store."""
     now = utcnow()
-    return Operation(0, instance_uuid, kind, None, None, "queued", "", now, 0, (), (), None, now, None)
+    return Operation(0, instance_uuid, kind, None, None, "queued", "", now, 0, (), None, now, None)
 
 
 def save(conn: Connection, operation: Operation) -> Operation:
@@ -166,7 +166,6 @@ def _operation(row: Row[Any]) -> Operation:
         heartbeat=row.heartbeat,
         attempts=row.attempts,
         tried_hosts=tuple(decoded(row.tried_hosts)),
-        alternates=(),
         reason=row.reason,
         created_at=row.created_at,
         updated_at=row.updated_at,

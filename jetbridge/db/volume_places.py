@@ -32,7 +32,7 @@ def rooms(conn: Connection) -> dict[str, VolumeRoom]:
     separate = {host for host, each in folders.items() if each.separate_gb is not None}
     nodes = [node for node in compute_nodes.listing(conn) if node.host in separate] if separate else []
     free = {host: each.free_gb for host, each in volume_space.capacities(conn, nodes).items()} if nodes else {}
-    return {host: VolumeRoom(free.get(host), each.problem is None, each.old_agent) for host, each in folders.items()}
+    return {host: VolumeRoom(free.get(host), each.problem is None) for host, each in folders.items()}
 
 
 def obstacle(conn: Connection, volume: LocalVolume, down_time: int, *, only_read: bool = False) -> str | None:
@@ -48,8 +48,6 @@ def obstacle(conn: Connection, volume: LocalVolume, down_time: int, *, only_read
     if not is_up(conn, volume.host, down_time):
         return "is on a host that is down"
     folder = volume_space.folder(conn, volume.host)
-    if folder.old_agent:
-        return f"must stay, because the agent on host {volume.host} is too old to send it"
     return "is on a host that cannot use its volume folder" if folder.problem else None
 
 

@@ -33,14 +33,10 @@ _FOLDER = sa.select(volume_folders).where(_f.host == sa.bindparam("host"))
 
 @dataclass(frozen=True)
 class VolumeFolder:
-    """A host's folder for volumes. ``separate_gb`` is its file system's size, or None if the guests' disks share it.
-
-    With ``old_agent``, the host's agent can neither send nor receive a volume.
-    """
+    """A host's folder for volumes. ``separate_gb`` is its file system's size, or None if the guests' disks share it."""
 
     separate_gb: int | None = None
     problem: str | None = None
-    old_agent: bool = False
 
 
 @dataclass(frozen=True)

@@ -8,7 +8,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import routed
 from jetbridge.db.tables import wireguard_peers
 from jetbridge.errors import Conflict
-from jetbridge.model.host_network import LEVEL, Peer
+from jetbridge.model.host_network import Peer
 
 _t = wireguard_peers.c
 _ALL = sa.select(_t.host, _t.public_key, _t.address, _t.port)
@@ -23,18 +23,7 @@ def find(conn: Connection, host: str) -> Peer | None:
     return None if row is None else Peer(row.public_key, row.address, row.port)
 
 
-def level(conn: Connection, host: str) -> int | None:
-    """Return the ``LEVEL`` of the host's agent, if it has reported one."""
-    found: int | None = conn.scalar(sa.select(_t.level).where(_t.host == host))
-    return found
-
-
-def outdated(conn: Connection) -> list[str]:
-    """Return the hosts whose agents know only a part of an update."""
-    return list(conn.scalars(sa.select(_t.host).where(_t.level < LEVEL).order_by(_t.host)))
-
-
-def save(conn: Connection, host: str, peer: Peer, level: int = LEVEL) -> None:
+def save(conn: Connection, host: str, peer: Peer) -> None:
     """Raises ``Conflict`` if another host has the key. WireGuard would give both hosts' addresses to its holder."""
     routed.touch(conn)
     if other := conn.scalar(sa.select(_t.host).where(_t.public_key == peer.key, _t.host != host)):
@@ -43,7 +32,7 @@ def save(conn: Connection, host: str, peer: Peer, level: int = LEVEL) -> None:
             " /var/lib/jetbridge-network/wireguard.key"
         )
     conn.execute(wireguard_peers.delete().where(_t.host == host))
-    row = {"host": host, "public_key": peer.key, "address": peer.address, "port": peer.port, "level": level}
+    row = {"host": host, "public_key": peer.key, "address": peer.address, "port": peer.port}
     conn.execute(wireguard_peers.insert().values(row))
 
 

@@ -50,7 +50,7 @@ def describe_hardware(files: HostFiles, devices: Sequence[str], guest: tuple[str
 def _messages(read: Callable[[], Sequence[str]]) -> list[str]:
     try:
         return list(read())
-    except JetbridgeError as error:  # such as the agent or the helper of an earlier release
+    except JetbridgeError as error:  # such as a helper that fails
         return [f"not read: {error.message}"]
 
 

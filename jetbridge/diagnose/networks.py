@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
-from jetbridge.errors import DomainNotFound, HypervisorError, NotSupported
+from jetbridge.errors import DomainNotFound, HypervisorError
 from jetbridge.findings import ERROR, INFO, WARNING, Finding
 from jetbridge.model import refused_destinations
 from jetbridge.model.host_network import NetworkProblem
@@ -24,8 +24,8 @@ _NEUTRON_TAP_PREFIX = "tap"
 
 def network_problems(connection: HypervisorConnection) -> tuple[NetworkProblem, ...]:
     found: list[NetworkProblem] = []
-    # An older agent lacks the call, and other checks report a helper or a libvirt that fails.
-    with suppress(NotSupported, HypervisorError):
+    # Other checks report a helper or a libvirt that fails.
+    with suppress(HypervisorError):
         found += connection.routing.problems()
     with suppress(HypervisorError):
         found += _shared_networks(connection)

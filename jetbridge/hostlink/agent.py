@@ -42,18 +42,14 @@ class Cancelled(Exception):
 
 @dataclass(frozen=True)
 class _Request:
-    """A call. An older controller sends no envelope."""
-
     number: int
     name: str
     arguments: bytes
-    envelope: Envelope | None
+    envelope: Envelope
     cancel: threading.Event = field(default_factory=threading.Event)
 
     @classmethod
     def of(cls, message: Message) -> _Request:
-        if message.kind == "call":
-            return cls(message.number, message.name, message.body, None)
         envelope, _, arguments = message.body.partition(b"\n")
         return cls(message.number, message.name, arguments, Envelope.model_validate_json(envelope))
 
@@ -225,17 +221,17 @@ class HostAgent:
         running = {asyncio.wrap_future(future): request for future, request in session.running.values()}
         for future, request in session.running.values():
             request.cancel.set()
-            if request.envelope and request.envelope.locks:
+            if request.envelope.locks:
                 self._leftovers.add(future, request.envelope.locks)
         await session.websocket.close()
         unfinished = (await asyncio.wait(running, timeout=CANCEL_SECONDS))[1] if running else ()
-        if awaited := [each for each in unfinished if not ((envelope := running[each].envelope) and envelope.locks)]:
+        if awaited := [each for each in unfinished if not running[each].envelope.locks]:
             names = ", ".join(sorted({running[each].name for each in awaited}))
             self._set_state(f"no link to {session.address}. It connects again when these calls have ended: {names}")
             await asyncio.wait(awaited)
 
     def _handle(self, session: _Session, message: Message) -> None:
-        if message.kind in ("call", "enveloped-call"):
+        if message.kind == "enveloped-call":
             request = _Request.of(message)
             session.running[message.number] = (self._threads.submit(self._run_and_reply, session, request), request)
         elif message.kind == "cancel" and message.number in session.running:
@@ -289,7 +285,7 @@ class HostAgent:
 
     def _decoded(self, request: _Request) -> tuple[Call, dict[str, Any]]:
         body = request.arguments
-        if request.envelope and request.envelope.arguments_ticket:
+        if request.envelope.arguments_ticket:
             with streams.opened(self.open_stream, request.envelope.arguments_ticket) as stream:
                 body = b"".join(streams.received(stream, int(body)))
         try:
@@ -301,10 +297,10 @@ class HostAgent:
     def _reply(self, request: _Request, result: bytes) -> Message:
         """Return the message for a result. A large one is first sent through a stream."""
         call, envelope = CALLS[request.name], request.envelope
-        if len(result) > (limit := envelope.result_bytes if envelope else call.reply_bytes):
-            reason = f"the reply has more than {limit} bytes"
+        if len(result) > envelope.result_bytes:
+            reason = f"the reply has more than {envelope.result_bytes} bytes"
             raise HypervisorError(operation=call.name, host=self._credential.host, reason=reason)
-        if envelope is None or len(result) <= wire.INLINE_BYTES:
+        if len(result) <= wire.INLINE_BYTES:
             return Message("result", request.number, body=result)
         with streams.opened(self.open_stream, envelope.result_ticket) as stream:
             stream.settimeout(call.seconds / 3)  # fail this call before the controller ends the session for it

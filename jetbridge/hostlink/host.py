@@ -62,7 +62,6 @@ def host_agent(
         guest_folders=str(root),
         disk_gb=disk_gb,
         run_id=secrets.token_hex(16),
-        takes_envelopes=True,
     )
     agent: HostAgent = HostAgent(credential, parts, hello, threads, on_change, duplicate_mark)
     connection.subscribe(agent.notify)

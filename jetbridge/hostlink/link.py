@@ -18,7 +18,6 @@ from typing import Any
 
 from websockets.asyncio.server import ServerConnection, broadcast
 from websockets.exceptions import ConnectionClosed, ConnectionClosedOK
-from websockets.frames import CloseCode
 
 from jetbridge.errors import HypervisorError
 from jetbridge.hostlink import streams, wire
@@ -86,7 +85,6 @@ class Ticket:
 
 @dataclass
 class _Pending:
-    name: str
     reply: Future[Message] = field(default_factory=Future)
     percent: int = 0
 
@@ -96,8 +94,7 @@ class Link:
 
     ``tickets`` is the listener's table of unused stream tickets, keyed by the digest of their secret.
     ``held_locks`` returns the locks of the calling thread.
-    Once the link has ended, ``failure`` says why, unless the host's agent was stopped. If a message was too large for
-    the connection, ``oversized`` has the calls that were waiting.
+    Once the link has ended, ``failure`` says why, unless the host's agent was stopped.
     """
 
     def __init__(
@@ -111,7 +108,6 @@ class Link:
         self.host, self.credential, self.hello = host, credential, hello
         self.address = str(websocket.remote_address[0]).removeprefix("::ffff:")
         self.failure: str | None = None
-        self.oversized: frozenset[str] = frozenset()
         self.held_locks: Callable[[], Sequence[str]] = tuple
         self.on_event: Callable[[HypervisorEvent], None] = lambda event: None
         self.ended = threading.Event()
@@ -131,10 +127,7 @@ class Link:
         if len(body) > HOST_BULK_BYTES.maximum:
             reason = f"the request has more than {HOST_BULK_BYTES.maximum} bytes"
             raise HypervisorError(operation=call.name, host=self.host, reason=reason)
-        if self.hello.takes_envelopes:
-            reply = self._exchange_with_streams(call, body, arguments)
-        else:
-            reply = self._exchange("call", call, body, arguments)
+        reply = self._exchange_with_streams(call, body, arguments)
         try:
             if reply.kind == "result":
                 return call.decode_result(reply.body)
@@ -206,20 +199,18 @@ class Link:
         except ConnectionClosedOK:
             self.close("its agent closed the connection", is_failure=False)
         except ConnectionClosed as error:
-            if error.sent and error.sent.code == CloseCode.MESSAGE_TOO_BIG:
-                self.oversized = frozenset(each.name for each in self._pending.copy().values())
             self.close(f"the connection was lost ({str(error)[:200]!a})")
         except ValueError as error:
             self.close(f"it sent an invalid message ({str(error)[:200]!a})")
         await self._websocket.wait_closed()
 
-    def _exchange(self, kind: str, call: Call, body: bytes, arguments: dict[str, Any]) -> Message:
-        number, pending = next(self._numbers), _Pending(call.name)
+    def _exchange(self, call: Call, body: bytes, arguments: dict[str, Any]) -> Message:
+        number, pending = next(self._numbers), _Pending()
         with self._lock:
             if self.ended.is_set():
                 raise LinkLost
             self._pending[number] = pending
-        self.send(Message(kind, number, call.name, body))
+        self.send(Message("enveloped-call", number, call.name, body))
         return self._wait(call, number, pending, arguments)
 
     def _exchange_with_streams(self, call: Call, body: bytes, arguments: dict[str, Any]) -> Message:
@@ -232,9 +223,7 @@ class Link:
             if len(body) > wire.INLINE_BYTES:
                 envelope.arguments_ticket = tickets.enter_context(self.ticket(partial(_send, body))).secret
                 body = str(len(body)).encode()
-            reply = self._exchange(
-                "enveloped-call", call, envelope.model_dump_json().encode() + b"\n" + body, arguments
-            )
+            reply = self._exchange(call, envelope.model_dump_json().encode() + b"\n" + body, arguments)
         if reply.kind != "streamed-result":
             return reply
         try:

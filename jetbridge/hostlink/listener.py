@@ -72,7 +72,7 @@ class Listener:
                 ping_interval=None,
                 open_timeout=wire.HANDSHAKE_SECONDS,
                 close_timeout=2,
-                max_size=HOST_BULK_BYTES.maximum,  # an older agent streams no results
+                max_size=HOST_BULK_BYTES.maximum,
                 max_queue=2,
                 logger=_library_log,
             )

@@ -6,7 +6,6 @@ import socket
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
-from itertools import islice
 from typing import Any
 
 from jetbridge.errors import HypervisorError, JetbridgeError
@@ -16,7 +15,6 @@ from jetbridge.hostlink.transfers import LOOPBACK
 from jetbridge.virt.connection import HypervisorEvent, LinkLost
 from jetbridge.virt.relay import connect_to, copy_both_ways, serve_once
 from jetbridge.virt.storage import DiskExport, HostPath, Progress, Relay, Remote
-from jetbridge.virt.volumes import PAGE_ENTRIES, VolumeEntry, digest_of
 
 
 class Proxy:
@@ -83,26 +81,6 @@ class DisksProxy(Proxy):
 
 
 class VolumesProxy(Proxy):
-    """Derives ``entries`` and ``note`` from ``notes`` if the host's agent has only that call."""
-
-    def __init__(self, link: Link, interface: str) -> None:
-        super().__init__(link, interface)
-        self._is_paged = "volumes.entries" in link.hello.calls
-        self._last_notes: dict[str, str] = {}
-
-    def entries(self, after: str = "") -> list[VolumeEntry]:
-        if self._is_paged:
-            return list(self._link.call(CALLS["volumes.entries"], after))
-        notes = self._last_notes = self.notes()
-        sizes = ((each, self.size_gb(each)) for each in sorted(notes) if each > after)
-        found = (VolumeEntry(each, size, digest_of(notes[each])) for each, size in sizes if size is not None)
-        return list(islice(found, PAGE_ENTRIES))
-
-    def note(self, volume_id: str) -> str:
-        if self._is_paged:
-            return str(self._link.call(CALLS["volumes.note"], volume_id))
-        return self._last_notes.get(volume_id, "")
-
     def fetch(self, volume_id: str, key: str | None, size_gb: int, remote: Remote, progress: Progress) -> None:
         with self._passed_on(remote) as remote_for_host:
             self._link.call(CALLS["volumes.fetch"], volume_id, key, size_gb, remote_for_host, progress)

@@ -1,6 +1,6 @@
 """The messages of a session. Each is one WebSocket message: a line with its kind, number and name, and a JSON body.
 
-control plane ── call, enveloped-call, cancel, ready, duplicate, refused ──> host
+control plane ── enveloped-call, cancel, ready, duplicate, refused ──> host
 control plane <── hello, result, streamed-result, error, progress, event ── host
 """
 
@@ -15,9 +15,10 @@ from pydantic import BaseModel, Field
 from jetbridge import errors
 from jetbridge.errors import HypervisorError, JetbridgeError, error_text
 
-PROTOCOL = 1
-"""Increases only when an older agent can no longer be served. The control plane then also accepts the previous number."""
+PROTOCOL = 2
+"""Increases with each release."""
 OLDEST_PROTOCOL = 1
+"""That of the previous release."""
 
 SESSION_PATH, STREAM_PATH, JOIN_PATH = "/session", "/stream", "/join"
 DIGEST_HEADER = "X-Jetbridge-Credential-Digest"
@@ -74,7 +75,11 @@ class Hello(BaseModel):
     disk_gb: Annotated[int, Field(ge=0, lt=1 << 31)]
     run_id: _Word | None = None
     is_duplicate: bool = False
-    takes_envelopes: bool = False
+
+    @property
+    def is_too_old(self) -> bool:
+        """All releases up to the previous one sent protocol 1, and only the last of them has this call."""
+        return self.protocol < OLDEST_PROTOCOL or "files.replaced_code" not in self.calls
 
 
 class Envelope(BaseModel):

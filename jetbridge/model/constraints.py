@@ -15,18 +15,6 @@ from jetbridge.model.volume_copy import VolumePlace, VolumeRoom
 
 
 @dataclass(frozen=True)
-class MoveBarriers:
-    """What keeps a start from copying the disks to other hosts. A copy to one in ``unencrypted`` could be read.
-
-    That is because of the host's own agent, or with ``home_is_old`` because of the source's.
-    """
-
-    home_is_down: bool = False
-    home_is_old: bool = False
-    unencrypted: frozenset[str] = frozenset()
-
-
-@dataclass(frozen=True)
 class Origin:
     """Where a server with devices comes from. ``host`` is the one on which it has these devices, or had them.
 
@@ -69,7 +57,7 @@ class Constraints:
     project_has_aggregate: bool = False
     device_classes: frozenset[DeviceClass] = frozenset()  # of all hosts
     withdrawn_shares: frozenset[str] = frozenset()  # requested, but no longer offered to the project by any host
-    barriers: MoveBarriers | None = None  # set for a start that may move its server
+    home_is_down: bool = False  # set only for a start that may move its server
     volumes: tuple[VolumePlace, ...] = ()  # the server's local volumes
     volume_rooms: Mapping[str, VolumeRoom] = field(default_factory=dict)  # by host; read only if it has such volumes
     origin: Origin = Origin()

@@ -18,8 +18,6 @@ WIREGUARD = "jetbridge-wg"
 TAP_PREFIX = "jbt"
 GATEWAY_MAC = "52:54:00:4a:42:01"
 """The same on all hosts, like the gateway's address."""
-LEVEL = 2
-"""Says which fields of an update an agent knows. An agent of level 1 refuses all that ``for_level`` leaves out."""
 KEY_PATTERN = re.compile(r"[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=")
 """A WireGuard key: 32 bytes in Base64."""
 
@@ -154,29 +152,6 @@ class NetworkState:
         return NetworkUpdate(None, self.version, self.local, self.machines, self.directory)
 
 
-def for_level(update: NetworkUpdate, level: int) -> NetworkUpdate:
-    """Return the part of the update that an agent of this level knows.
-
-    That part has versions of its own, so the agent gets a complete update after its upgrade.
-    """
-    if level >= LEVEL:
-        return update
-    local = update.local and LocalNetwork(
-        update.local.host,
-        update.local.cidr,
-        update.local.mtu,
-        update.local.wireguard_port,
-        tuple(LocalPort(one.address, one.mac, one.groups, one.floating_ip, one.enabled) for one in update.local.ports),
-        update.local.rules,
-        tuple(
-            Opening(one.protocol, one.first, one.last, one.guests, one.here, one.addresses)
-            for one in update.local.openings
-        ),
-    )
-    directory = {address: one and Member(one.host, one.groups) for address, one in update.directory.items()}
-    return NetworkUpdate(update.base and f"{update.base}-1", f"{update.version}-1", local, update.machines, directory)
-
-
 def updated(state: NetworkState | None, update: NetworkUpdate) -> NetworkState | None:
     """Return the state after the update, or None if the update is based on another state."""
     if update.base is None and update.local is not None:
@@ -202,14 +177,13 @@ class HostFacts:
 
     ``addresses`` have prefixes, such as 192.0.2.5/24, and those of a default route's device come first. ``subnets`` are
     the destinations of its routes, without the routed network's. ``key`` is its public WireGuard key, if it is on the
-    routed network. ``level`` is its agent's ``LEVEL``.
+    routed network.
     """
 
     addresses: tuple[str, ...] = ()
     gateways: tuple[str, ...] = ()
     subnets: tuple[str, ...] = ()
     key: str | None = None
-    level: int = 1
 
 
 @dataclass(frozen=True)

@@ -66,7 +66,7 @@ class Cause(enum.StrEnum):
     HOST_FAULT = "host-fault"
     SERVICE_UNAVAILABLE = "service-unavailable"
     START_FAILED = "start-failed"
-    OLD_AGENT = "old-agent"
+    OLD_AGENT = "old-agent"  # only in jobs that earlier releases have stored
     NO_REPORT = "no-report"
     STALLED = "stalled"
     NO_SSH = "ssh-failed"
@@ -93,7 +93,7 @@ _REASONS: dict[str, str] = {
     Cause.HOST_FAULT: "The server could not be started, because of a fault on its host. Ask an administrator",
     Cause.SERVICE_UNAVAILABLE: "The server could not be started, because a part of the service did not answer",
     Cause.START_FAILED: "The server could not be started",
-    Cause.OLD_AGENT: "Jetbridge on the server's host is too old for jobs. An administrator must upgrade it",
+    Cause.OLD_AGENT: "Jetbridge on the server's host was too old for jobs",
     Cause.NO_REPORT: "The guest reported nothing for 20 minutes. A job needs a cloud image with cloud-init and systemd",
     Cause.STALLED: "The guest's user data or a recipe made no progress for an hour",
     Cause.NO_SSH: "SSH did not start it within 5 minutes. The server was not stopped",

@@ -7,7 +7,6 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any, Literal
 
-from jetbridge.model.verdict import Selection
 from jetbridge.model.workflow import Details, Update
 
 OperationState = Literal["running", "queued", "waiting", "done", "failed"]
@@ -31,7 +30,6 @@ class Operation:
     heartbeat: datetime
     attempts: int
     tried_hosts: tuple[str, ...]
-    alternates: tuple[Selection, ...]  # always empty; kept for compatibility
     reason: str | None
     created_at: datetime
     updated_at: datetime | None

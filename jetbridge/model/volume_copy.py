@@ -70,4 +70,3 @@ class VolumeRoom:
 
     free_gb: int | None = None
     is_usable: bool = True
-    old_agent: bool = False

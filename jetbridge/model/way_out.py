@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass
 from ipaddress import IPv4Interface, IPv4Network
 
 from jetbridge.errors import Invalid
-from jetbridge.reasons import some
 
 INTERNET, LAN, EVERYTHING = NAMED_TARGETS = "internet", "lan", "everything"
 
@@ -50,13 +49,6 @@ def may_include(target: str, other: str) -> bool:
     if target == INTERNET:
         return not any(map(IPv4Network(other).subnet_of, NOT_INTERNET))
     return target == LAN or IPv4Network(target).overlaps(IPv4Network(other))
-
-
-def outdated_agents(hosts: Collection[str]) -> str:
-    return (
-        f"the older agent on {some(hosts, 10)} cannot limit outbound access: guests there reach everything, also from"
-        " privileged ports. Upgrade it"
-    )
 
 
 def _advice(text: str) -> str:

@@ -73,7 +73,6 @@ class MeasureDisks(ExportDisks):
 class OpenDisk(ExportDisks):
     name: str
     with_base: bool
-    sparse: NotRequired[bool]  # the receiver can take a sparse and encrypted stream
 
 
 class DiscardDisk(OneServer):
@@ -290,13 +289,12 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "prepare_archive": Method(PrepareArchive),
         "archive_state": Method(OneArchive, replies.ArchiveState),
         "archive_condition": Method(ArchiveSubject, replies.ArchiveCondition),
-        "check_upload": Method(CheckUpload, replies.UploadCheck),
+        "check_upload": Method(CheckUpload, replies.Done),
         "open_upload": Method(OpenUpload, replies.ConsoleEndpoint),
         "tidy_uploads": Method(Empty),
         "find_missing_data": Method(Empty, replies.MissingData),
         "open_tunnel": Method(OpenTunnel, replies.ConsoleEndpoint),
         "console_output": Method(ConsoleOutput, replies.ConsoleLog),
-        "supports_jobs": Method(OneServer, replies.Support),
         "job_script": Method(OneServer, replies.JobScript),
         "domain_xml": Method(OneServer, replies.DomainXml),
         "external_event": Method(ExternalEvent),

@@ -172,10 +172,6 @@ class ArchiveCondition(TypedDict):
     interruption: str | None
 
 
-class UploadCheck(TypedDict):
-    is_supported: bool  # an older agent takes disks only as images
-
-
 class MissingData(TypedDict):
     servers: list[str]
     volumes: list[str]
@@ -209,10 +205,6 @@ class ConsoleLog(TypedDict):
 
 class JobScript(TypedDict):
     script: str
-
-
-class Support(TypedDict):
-    supported: bool
 
 
 class DomainXml(TypedDict):

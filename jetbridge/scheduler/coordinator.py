@@ -29,7 +29,6 @@ from jetbridge.db import (
     consumers,
     flavors,
     host_failures,
-    move_barriers,
     origins,
     providers,
     server_groups,
@@ -117,8 +116,7 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
     if spec.pins_memory:
         found = replace(found, origin=origins.of_request(conn, spec))
     if spec.home is not None and spec.force_host is None:
-        down_time, relay = settings.service_down_time, settings.console_relay_address
-        found = replace(found, barriers=move_barriers.from_host(conn, spec.home, utcnow(), down_time, relay))
+        found = replace(found, home_is_down=not volume_places.is_up(conn, spec.home, settings.service_down_time))
     if spec.home is not None and spec.footprint is Footprint.WITHOUT_GPUS:
         offered = flavors.find(conn, is_public=None, include_disabled=False)
         found = replace(found, device_needs=device_needs((*offered, spec.full_flavor)))

@@ -37,6 +37,8 @@ class HostFacts(TypedDict):
 
 class HostView(HostFacts):
     state: Literal["up", "down"]
+    link_problem: str | None
+    """Why the controller does not serve its joined agent."""
     devices: dict[str, int]
     """Its PCI devices by status, or by the condition that keeps a free one from being offered."""
     other_devices: dict[str, dict[str, int]]

@@ -118,8 +118,6 @@ class StatusView(TypedDict):
     network_problems: dict[str, str]
     restarts_due: dict[str, str]
     """By host, and for this API's machine, some libraries that an update has replaced since the service started."""
-    way_out_unenforced: list[str]
-    """The hosts whose older agents let guests reach more than the allowed destinations."""
     certificate: CertificateStatus | None
     """Null without TLS."""
     devices: dict[str, int]

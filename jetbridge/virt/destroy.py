@@ -34,5 +34,4 @@ def destroy(connection: HypervisorConnection, name: str, stopping: threading.Eve
 
 
 def _is_still_exiting(error: str) -> bool:
-    # An older agent's own timeout does not grow with memory.
     return ("Failed to terminate process" in error and "with SIGKILL" in error) or STILL_RUNNING in error

@@ -1,9 +1,6 @@
 """Sends files through a relay. Each has its size before it and its checksum after.
 
-    sparse:  MARK  size  (offset, length, percent, data)...  (size, 0, 100)  checksum
-    dense:   size  data  checksum
-
-Only an older agent sends or needs the dense form, in which holes travel as zeros.
+MARK  size  (offset, length, percent, data)...  (size, 0, 100)  checksum
 """
 
 from __future__ import annotations
@@ -13,7 +10,7 @@ import os
 import socket
 import ssl
 import struct
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from functools import partial
 from io import BufferedReader
@@ -39,33 +36,19 @@ _Extent = tuple[int, memoryview, int]
 """The offset of some data, the data, and the percentage of the file that has arrived with it."""
 
 
-def offer(paths: Sequence[Path], address: str, *, sparse: bool = False, tls: KeyPair | None = None) -> tuple[int, str]:
+def offer(paths: Sequence[Path], address: str, *, tls: KeyPair | None = None) -> tuple[int, str]:
     """Serve the files, in this order, on a one-time port. Return port and secret."""
     with ExitStack() as stack:
         files = [stack.enter_context(path.open("rb", buffering=0)) for path in paths]
-        send = partial(_send, files, _send_sparse if sparse else _send_dense, serving(tls) if tls else None)
+        send = partial(_send, files, serving(tls) if tls else None)
         return serve_once(address, send, stack.pop_all().close)
 
 
-def _send(
-    files: Sequence[BinaryIO],
-    send_file: Callable[[BinaryIO, socket.socket], None],
-    tls: ssl.SSLContext | None,
-    peer: socket.socket,
-) -> None:
+def _send(files: Sequence[BinaryIO], tls: ssl.SSLContext | None, peer: socket.socket) -> None:
     peer.settimeout(IDLE_SECONDS)
     with tls.wrap_socket(peer, server_side=True) if tls else peer as channel:
         for file in files:
-            send_file(file, channel)
-
-
-def _send_dense(file: BinaryIO, peer: socket.socket) -> None:
-    digest = xxhash.xxh3_128()
-    peer.sendall(_SIZE.pack(os.fstat(file.fileno()).st_size))
-    while chunk := file.read(_CHUNK):
-        digest.update(chunk)
-        peer.sendall(chunk)
-    peer.sendall(digest.digest())
+            _send_sparse(file, channel)
 
 
 def _send_sparse(file: BinaryIO, peer: socket.socket) -> None:
@@ -116,15 +99,16 @@ def receive(
     stream: BufferedReader, target: Path, min_free_mb: int | None, progress: Progress, max_bytes: int = MAX_BYTES
 ) -> None:
     """Write the next file, keeping its holes. Raises ``OSError`` if it is damaged or too large."""
-    first, digest = _read(stream, _SIZE.size), xxhash.xxh3_128()
-    is_sparse = first == _SPARSE_MARK
-    (size,) = _SIZE.unpack(_read(stream, _SIZE.size) if is_sparse else first)
+    if _read(stream, len(_SPARSE_MARK)) != _SPARSE_MARK:
+        raise OSError("the source host sent something other than a file")
+    (size,) = _SIZE.unpack(_read(stream, _SIZE.size))
+    digest = xxhash.xxh3_128()
     if size > max_bytes:
         raise OSError(f"the source host offers {size} bytes, but at most {max_bytes} are expected")
     with target.open("xb") as file:
         file.truncate(size)
         unsynced = 0
-        for offset, data, percent in (_sparse_extents if is_sparse else _dense_extents)(stream, size, digest):
+        for offset, data, percent in _sparse_extents(stream, size, digest):
             if not _ZEROS.startswith(data):
                 if refusal := measure(target.parent, min_free_mb).refusal(len(data)):  # the announced size may be false
                     raise OSError(refusal)
@@ -152,13 +136,6 @@ def _sparse_extents(stream: BufferedReader, size: int, digest: xxhash.xxh3_128) 
         digest.update(data := _fill(stream, buffer[:length]))
         earliest = offset + max(length, 1)
         yield offset, data, percent
-
-
-def _dense_extents(stream: BufferedReader, size: int, digest: xxhash.xxh3_128) -> Iterator[_Extent]:
-    buffer = memoryview(bytearray(_CHUNK))
-    for offset in range(0, size, _CHUNK):
-        digest.update(data := _fill(stream, buffer[: size - offset]))
-        yield offset, data, 100 * offset // size
 
 
 def _read(stream: BufferedReader, size: int) -> bytes:

@@ -162,7 +162,7 @@ class Disks(ABC):
         file = self.folders.path(folder) / name
         with self.folders.errors(f"reading {file}"):
             base = self.base_of(file) if with_base else None
-            return disk_stream.offer([file, base] if base else [file], address, sparse=sparse, tls=tls)
+            return disk_stream.offer([file, base] if base else [file], address, tls=tls)
 
     def link(self, source: DiskExport, folder: str) -> bool:
         """Give a stopped guest's local file a second name instead of copying it. Return whether that was possible."""

@@ -21,7 +21,7 @@ Progress = Callable[[int], None]
 IMAGE_CACHE = "_base"
 """The folder of downloaded images, beside the guest folders."""
 LOAD_REPORTS = "console.load"
-"""Its prefix keeps moves and exports from copying it, also with the agents of earlier releases."""
+"""Its prefix keeps moves and exports from copying it."""
 EPHEMERAL_DISK = "ephemeral.qcow2"
 OWN_ISO = "cdrom.iso"
 """The copy of a server's own image, if that is an ISO."""
@@ -148,7 +148,9 @@ class GuestDisks(Protocol):
     def export(self, folder: str) -> list[DiskExport]: ...
     def relay(
         self, folder: str, name: str, with_base: bool, address: str, sparse: bool = False, tls: KeyPair | None = None
-    ) -> tuple[int, str]: ...
+    ) -> tuple[int, str]:
+        """Always pass ``sparse=True``. Without it, an agent of protocol 1 sends a form that no host reads any more."""
+
     def link(self, source: DiskExport, folder: str) -> bool: ...
     def fetch(
         self, source: DiskExport, remote: Remote, folder: str, base: HostPath | None, progress: Progress

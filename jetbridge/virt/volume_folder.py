@@ -116,10 +116,6 @@ class VolumeFolder(ABC):
             return self.path(volume_id).with_suffix(".json").read_text(encoding="utf-8", errors="replace")
         return ""
 
-    def notes(self) -> dict[str, str]:
-        """Return all descriptions at once. It is the only listing that an agent without ``entries`` has."""
-        return {each: self.note(each) for each in self._ids()}
-
     def _digest(self, volume_id: str) -> str:
         """Read a description only if its file has changed, because it can take megabytes."""
         try:
@@ -228,7 +224,7 @@ class VolumeFolder(ABC):
     def relay(self, volume_id: str, address: str, tls: KeyPair | None) -> tuple[int, str]:
         """Serve an exported volume on a one-time port. Return port and secret."""
         with self._errors(f"reading volume {volume_id}"):
-            return disk_stream.offer([self.path(volume_id)], address, sparse=True, tls=tls)
+            return disk_stream.offer([self.path(volume_id)], address, tls=tls)
 
     def fetch(self, volume_id: str, key: str | None, size_gb: int, remote: Remote, progress: Progress) -> None:
         """Store another host's volume as the inactive file ``key``, or else as a new volume. It is verified and durable."""

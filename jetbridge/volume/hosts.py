@@ -13,7 +13,6 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.volume_space import Capacity
 from jetbridge.errors import Conflict, Promised
 from jetbridge.model.local_volume import LocalVolume
-from jetbridge.reasons import some
 from jetbridge.steps import gate
 
 
@@ -44,11 +43,9 @@ def choose_for_move(conn: Connection, volume: LocalVolume, settings: Settings, p
     nodes = [node for node in compute_nodes.listing(conn) if node.host != volume.host]
     capacities = _usable(conn, nodes, volume.project_id, settings)
     free = {host: each.free_gb - planned_gb.get(host, 0) for host, each in capacities.items()}
-    roomy = [host for host in free if free[host] >= volume.size_gb]
-    old = [host for host in roomy if capacities[host].folder.old_agent]
-    if not (fitting := [host for host in roomy if host not in old]):
-        too_old = f" The agents on {some(old, 5)} are too old to receive it: upgrade Jetbridge there." if old else ""
-        raise Conflict(f"No other enabled host can take its {volume.size_gb} GiB.{too_old}")
+    fitting = [host for host in free if free[host] >= volume.size_gb]
+    if not fitting:
+        raise Conflict(f"No other enabled host can take its {volume.size_gb} GiB.")
     original = volumes.peek(conn, volume.snapshot_of) if volume.snapshot_of else None
     fitting.sort(key=lambda host: (original is None or original.host != host, -free[host]))
     for host in fitting:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from uuid import uuid4
 
-from jetbridge.db import block_devices, volume_copies, volume_places, volume_space, volumes
+from jetbridge.db import block_devices, volume_copies, volume_places, volumes
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict
 from jetbridge.model.context import RequestContext
@@ -76,23 +76,16 @@ def reserve(conn: Connection, volume_id: str, host: str, operation_id: int, down
 def _check(conn: Connection, volume: LocalVolume, host: str, down_time: int) -> int:
     """Return the GiB that the volume needs on ``host``. Raises ``Conflict`` if it cannot move there now."""
     require_movable(conn, volume, down_time)
-    _require_current_agent(conn, volume, host)
     # A returning volume takes the place of its kept copy.
     return max(volume.size_gb - sum(each.size_gb for each in kept_on(conn, volume.id, host)), 0)
 
 
 def require_movable(conn: Connection, volume: LocalVolume, down_time: int) -> None:
     """Raise ``Conflict`` if the volume cannot leave its host now."""
-    _require_current_agent(conn, volume, str(volume.host))
     if volume_copies.arriving(conn, volume.id):
         raise Conflict(_IS_MOVING.format(volume))
     if reason := volume_places.obstacle(conn, volume, down_time):
         raise Conflict(f"{volume} cannot move: it {reason}.")
-
-
-def _require_current_agent(conn: Connection, volume: LocalVolume, host: str) -> None:
-    if volume.folder_id is not None and volume_space.folder(conn, host).old_agent:
-        raise Conflict(f"{volume} cannot move: the agent on host {host} is too old. Upgrade Jetbridge on {host}.")
 
 
 def kept_on(conn: Connection, volume_id: str, host: str) -> list[VolumeCopy]:

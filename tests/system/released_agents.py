@@ -7,7 +7,6 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 import pytest
-import yaml
 
 from jetbridge.service.host_process import credential_path, write_credential
 from jetbridge.service.statedir import make_state_dir
@@ -15,6 +14,7 @@ from tests.system.cloud import fleet, gpu, host
 from tests.system.joined import JoinedCloud
 
 VERSION = "0.2+released"
+PREVIOUS_RELEASE = "92229aa6"
 
 
 def unpack(commit, folder):
@@ -29,22 +29,12 @@ def unpack(commit, folder):
     return folder
 
 
-def _fleet_for_a_release(cloud):
-    """Return a copy of the fleet file with only each card's largest BAR. The older releases refuse the others' key."""
-    content, path = yaml.safe_load(cloud.fleet_file.read_text()), cloud.fleet_file.with_name("released-fleet.yaml")
-    for each in content["hosts"]:
-        for device in each.get("devices", ()):
-            device.pop("other_bars_mb", None)
-    path.write_text(yaml.safe_dump(content))
-    return path
-
-
 @contextmanager
-def released_agent(release, cloud, state):
+def released_agent(release, cloud, state, name="old"):
     make_state_dir(state)
-    write_credential(credential_path(state, "old"), cloud.credentials["old"])
+    write_credential(credential_path(state, name), cloud.credentials[name])
     program = [sys.executable, "-c", "from jetbridge.cli.main import main; main()"]
-    command = [*program, "compute", "--fleet", _fleet_for_a_release(cloud), "--state-dir", state]
+    command = [*program, "compute", "--fleet", cloud.fleet_file, "--state-dir", state]
     with subprocess.Popen(command, cwd=release, env={**os.environ, "PYTHONPATH": str(release)}) as process:
         try:
             yield
@@ -53,17 +43,15 @@ def released_agent(release, cloud, state):
 
 
 @contextmanager
-def mixed_cloud(release, tmp_path_factory, settings=None, **old):
-    """The host ``old`` has the release's agent, and ``new`` the current one. ``**old`` changes its hardware."""
-    cloud, state = JoinedCloud(tmp_path_factory.mktemp("state"), settings), tmp_path_factory.mktemp("old")
+def mixed_cloud(release, tmp_path_factory):
+    """The host ``old`` has the release's agent, and ``new`` the current one."""
+    cloud, state = JoinedCloud(tmp_path_factory.mktemp("state")), tmp_path_factory.mktemp("old")
     cloud.write_fleet(fleet(host("new", [gpu(1)])))
     with ExitStack() as undo:
         undo.callback(cloud.stop)
         cloud.start()
         two_nodes = {"cells": 2, "cpus_per_cell": 32, "memory_mb_per_cell": 131072}  # a start then names the GPU's node
-        cloud.write_fleet(
-            fleet(host("new", [gpu(1)]), {"name": "old", "devices": [gpu(1, 1)], "numa": two_nodes, **old})
-        )
+        cloud.write_fleet(fleet(host("new", [gpu(1)]), {"name": "old", "devices": [gpu(1, 1)], "numa": two_nodes}))
         cloud.join(cloud.token("old"))
         (state / "sim").symlink_to(cloud.state / "sim")
         undo.enter_context(released_agent(release, cloud, state))

@@ -16,7 +16,6 @@ from tests.servers import fmpm
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import KINDS, delete_all, every_kind, post, prepare
 from tests.system.recipes import boot, codes, drive_files, reports, script_of, view
-from tests.system.released_agents import mixed_cloud, unpack
 
 CHECKED = "boot=done compute=cuda-13.2-sm75 gpu-driver=done"
 H100, H100_PCIE, B200 = "2330", "2331", "2901"
@@ -166,27 +165,3 @@ def test_nvlink_is_off_only_for_a_switched_gpu_without_its_fabric(tmp_path, devi
         assert setting(guest, "nvlink") == nvlink
         guest.do("reboot", {"type": "HARD"})
         assert setting(guest, "nvlink") == nvlink
-
-
-@pytest.mark.slow
-@pytest.mark.all_in_one
-def test_launch_on_the_last_releases_agent_claims_only_what_the_guest_reports(tmp_path_factory, monkeypatch, capsys):
-    monkeypatch.setenv("HOME", str(tmp_path_factory.mktemp("home")))
-    with mixed_cloud(unpack("b252bbcb", tmp_path_factory.mktemp("release")), tmp_path_factory) as cloud:
-        guest = boot(cloud, "gpu-driver", KINDS["pci"], host="old", name="train")
-
-        def launched():
-            assert run(["launch", "train", "--url", cloud.url]) == 0
-            return capsys.readouterr().out
-
-        reports(guest, "boot=done gpu-driver=done login=debian")  # as that release's script does
-        assert re.fullmatch(r"Server train is ready\.\n  Log in: .*\n  Stop: .*\n", launched())
-        assert view(guest)["cuda_version"] is None
-        guest.do("reboot", {"type": "HARD"})
-        reports(guest, CHECKED)
-        printed = launched()
-        assert "Server train is ready, with CUDA 13.2." in printed
-        assert (
-            "  PyTorch: python3 -m venv ~/venv && TMPDIR=/var/tmp ~/venv/bin/pip --no-cache-dir install torch  # in the server\n"
-            in printed
-        )

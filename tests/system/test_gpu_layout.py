@@ -4,12 +4,11 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.virt.guest import parse_domain
-from tests.system.cloud import gpu, running
+from tests.system.cloud import running
 from tests.system.firmware import add_image
 from tests.system.gpu_layouts import PEERS, cells, cliques, host_side, machine, seen_nodes
 from tests.system.large_gpus import CARDS, large_gpus, set_version, wants, warnings
 from tests.system.moves import Guest, check_agreement, delete_all, flavor, remove
-from tests.system.released_agents import mixed_cloud, unpack
 
 pytestmark = pytest.mark.all_in_one
 TURNS = {"jetbridge:release_on_stop": "true"}
@@ -154,17 +153,6 @@ def test_a_start_follows_a_change_of_the_hosts_nodes(tmp_path):
         guest.do("os-start")
         assert seen_nodes(guest.xml) == {0x10: 0, 0x11: 1, 0x12: 2, 0x13: 3}
         assert [node for _, node in host_side(guest.xml)[0]] == ["0", "1", "2", "3"]
-
-
-@pytest.mark.slow
-def test_the_last_releases_agent_starts_the_guest_with_its_nodes_and_cliques(tmp_path_factory):
-    release, cards = unpack("34336089", tmp_path_factory.mktemp("release")), [gpu(bus, bus // 3) for bus in range(1, 5)]
-    with mixed_cloud(release, tmp_path_factory, devices=cards) as cloud:
-        guest = Guest.boot(cloud, wants("GPU:4", **PEERS), on="old", vcpus=4)
-        for action in ("os-stop", "os-start"):
-            guest.do(action)
-        assert seen_nodes(guest.xml) == cliques(guest.xml) == {1: 0, 2: 0, 3: 1, 4: 1}
-        assert (host_side(guest.xml), audit(cloud)) == (([], []), [])
 
 
 @pytest.mark.slow

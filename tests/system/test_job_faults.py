@@ -10,7 +10,6 @@ from tests.system.conftest import on_every_database
 from tests.system.jobs import Jobs, print_result, runs
 from tests.system.moves import KINDS, Guest, every_kind, force_down, prepare
 from tests.system.queues import gpus
-from tests.system.released_agents import mixed_cloud, unpack
 from tests.system.reservations import in_hours
 from tests.system.restores import back_up, restore
 
@@ -205,29 +204,3 @@ def test_a_drain_moves_the_server_of_a_job_with_every_kind_of_gpu(launch):
 @pytest.mark.parametrize("deployment", [SEPARATE], indirect=True)
 def test_separate_services_run_jobs(launch):
     run_two_jobs(Jobs(launch(hosts("h1"))), GPU)
-
-
-@one_process
-def test_the_last_releases_agent_refuses_a_job_and_starts_no_guest(tmp_path, tmp_path_factory):
-    with mixed_cloud(unpack("b252bbcb", tmp_path), tmp_path_factory) as cloud:
-        site = Jobs(cloud)
-        flavor = site.flavor(GPU)
-        on_old, on_new = (site.stopped(flavor, host=name) for name in ("old", "new"))
-
-        def starts_on_old():
-            return (cloud.state / "sim/old/journal.jsonl").read_text().count('"start_domain"')
-
-        assert starts_on_old() == 1
-        refusal = site.submit(on_old, "true")
-        assert (refusal.status_code, "too old for jobs" in refusal.text) == (409, True)
-        assert site.outcome(site.launch_job(flavor, "true", host="old")) == ("not_run", "old-agent")
-        assert site.outcome(site.launch_job(flavor, "true")) == ("succeeded", None)
-
-        holder = site.run(flavor, host="new")
-        site.submit(on_new, "true", wait="0").raise_for_status()
-        assert site.outcome(on_new) == ("not_run", "old-agent")
-        site.submit(on_new, "true").raise_for_status()  # with a wait, it returns to the queue for a current host
-        site.wait_queued(on_new)
-        site.remove(holder)
-        assert site.outcome(on_new) == ("succeeded", None)
-        assert starts_on_old() == 1

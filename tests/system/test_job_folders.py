@@ -20,7 +20,6 @@ from tests.system.jobs import Jobs, folder_on_drive, job_path, print_result, sto
 from tests.system.laptops import Site
 from tests.system.moves import Guest
 from tests.system.queues import gpus
-from tests.system.released_agents import mixed_cloud, unpack
 from tests.system.reservations import reservation_settings
 from tests.system.turns import ONE_MACHINE
 
@@ -165,10 +164,3 @@ def test_the_largest_folder_fits_each_database(launch):
 @pytest.mark.parametrize("deployment", [SEPARATE], indirect=True)
 def test_the_largest_folder_fits_the_brokers_messages(launch):
     deliver_the_largest_folder(Jobs(launch(ONE_GPU)))
-
-
-@pytest.mark.slow
-@pytest.mark.all_in_one
-def test_the_largest_folder_reaches_the_first_joined_agent_that_runs_jobs(tmp_path, tmp_path_factory):
-    with mixed_cloud(unpack("34336089", tmp_path), tmp_path_factory) as cloud:
-        deliver_the_largest_folder(Jobs(cloud), host="old")

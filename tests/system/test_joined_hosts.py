@@ -19,6 +19,7 @@ from jetbridge.cli.main import run
 from jetbridge.compute.agent import SCAN_SECONDS
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden, InvalidConfiguration, ServiceUnavailable
+from jetbridge.hostlink import wire
 from jetbridge.hostlink.calls import CALLS
 from jetbridge.hostlink.frames import CONTROL_FRAMES
 from jetbridge.hostlink.wire import Message
@@ -114,6 +115,26 @@ def test_an_older_agent_serves_everything_but_the_call_that_it_lacks(cloud, rest
     assert guest.do("os-stop") == "SHUTOFF"
     links = cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()["links"]
     assert (links["other_versions"], links["on_database"]) == ({"0.1": ["h2"]}, 0)
+
+
+@pytest.mark.parametrize(
+    ("change", "fix"),
+    [
+        (with_hello(protocol=lambda hello: wire.OLDEST_PROTOCOL - 1), "Upgrade Jetbridge on h2."),
+        (with_hello(protocol=lambda hello: wire.PROTOCOL + 1), "Upgrade Jetbridge on the controller."),
+    ],
+    ids=["older", "newer"],
+)
+def test_an_agent_of_another_protocol_is_refused_until_it_is_replaced(cloud, restart_h2, change, fix):
+    def link_problem():
+        listed = cloud.client.get(f"{cloud.url}/jetbridge/v1/hosts").json()["hosts"]
+        return next(each["link_problem"] for each in listed if each["host"] == "h2")
+
+    agent = restart_h2(change)
+    cloud.until(lambda: fix in agent.state, "the host is told why it is refused", lambda: agent.state)
+    assert fix in cloud.until(link_problem, "the list of hosts says so too")
+    restart_h2(lambda agent: None)
+    cloud.until(lambda: link_problem() is None, "the host is served again")
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,6 @@
 """Usage leaves out the time in which a host was powered off, but not the time in which it was only unreachable."""
 
 import os
-import time
 from datetime import UTC, timedelta
 
 import pytest
@@ -12,10 +11,8 @@ from jetbridge.scheduler.queue.usage import RecentUsage
 from jetbridge.virt.simulated.connection import open_fleet_host
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.joined import JoinedCloud
-from tests.system.moves import Guest
 from tests.system.notices import Notices
 from tests.system.queues import RELEASE, gpus, limit
-from tests.system.released_agents import mixed_cloud, unpack, wait_for_session
 from tests.system.reservations import reservation_settings
 
 pytestmark = pytest.mark.all_in_one
@@ -98,16 +95,3 @@ def test_a_joined_host_counts_while_it_is_unreachable_but_not_while_it_is_off(tm
             assert hours(cloud) == (10, 10)
     finally:
         cloud.stop()
-
-
-@pytest.mark.slow
-def test_a_released_agent_reports_its_boot(tmp_path, tmp_path_factory):
-    with mixed_cloud(unpack("6439fcd", tmp_path), tmp_path_factory) as cloud:
-        Guest.boot(cloud, gpus(1), on="old")
-        cloud.stop()
-        uptime = time.monotonic()  # that release's simulated hosts have this machine's
-        clock.ahead += timedelta(days=8, seconds=uptime)
-        cloud.start_host = lambda name: None  # the released agent connects by itself
-        cloud.start()
-        wait_for_session(cloud)
-        assert usage(cloud)["total_hours"] == pytest.approx(uptime / 3600, abs=0.1)

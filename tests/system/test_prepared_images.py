@@ -15,7 +15,7 @@ from tests.system import recipes
 from tests.system.cloud import T4, fleet, gpu, host, running
 from tests.system.firmware import add_image
 from tests.system.laptops import Site
-from tests.system.moves import V100, Guest, force_down
+from tests.system.moves import V100, Guest
 from tests.system.preparations import (
     OPEN_595,
     leftovers,
@@ -25,7 +25,7 @@ from tests.system.preparations import (
     started,
     words_of,
 )
-from tests.system.released_agents import mixed_cloud, unpack
+from tests.system.released_agents import unpack
 from tests.system.reservations import reservation_settings
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.direct_hosts("powers a simulated guest off")]
@@ -334,22 +334,3 @@ def test_a_killed_run_leaves_nothing_public_and_the_next_deletes_its_parts(site)
     assert sorted(images(site, "ana")) == ["debian-13", "tiny"]
     assert launched_from(site, "--gpu", "T4", user="admin") == "debian-13"
     assert f"deleted {name}" in prepare(site, "--accept-licence").err
-
-
-@pytest.mark.slow
-def test_the_last_releases_joined_agent_publishes_only_what_its_guest_has_verified(tmp_path_factory):
-    """The controller writes the config drive of a joined host, so that guest has today's recipes."""
-    with mixed_cloud(unpack("b252bbcb", tmp_path_factory.mktemp("release")), tmp_path_factory) as cloud:
-        force_down(cloud, "new")
-        add_image(cloud, name="debian", visibility="public")
-        words = ["image", "prepare", "--gpu", "10de:1eb8", "--accept-licence", "--url", cloud.url]
-        for report, code, public in (("step=gpu-driver", 1, []), (OPEN_595, 0, [("debian-gpu",)])):
-            with started(words) as process:
-                guest = preparing_guest(cloud)
-                assert guest.host == "old"
-                assert "for=" in recipes.script_of(guest)
-                with guest.disk.with_name("console.log").open("a") as console:
-                    console.write(f"jetbridge-image: {report};\n")
-                cloud.act(guest.id, "os-stop")
-                assert process.wait() == code
-            assert cloud.sql("SELECT name FROM images WHERE name NOT IN ('tiny', 'debian')") == public

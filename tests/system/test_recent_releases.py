@@ -64,6 +64,9 @@ def start(cloud, request, *, sends=False):
     return {each["name"]: Guest(cloud, each["id"]) for each in listed}
 
 
+DROPPED_COLUMNS = {"builds": "alternates", "volume_folders": "old_agent", "wireguard_peers": "level"}
+
+
 @each_release
 def test_the_migrations_keep_every_stored_value(tmp_path, release):
     cloud = stored_cloud(tmp_path, release)
@@ -72,6 +75,8 @@ def test_the_migrations_keep_every_stored_value(tmp_path, release):
         tables = [name for (name,) in database.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
         columns = {name: [row[1] for row in database.execute(f'PRAGMA table_info("{name}")')] for name in tables}
     del columns["alembic_version"]
+    for table, dropped in DROPPED_COLUMNS.items():
+        columns[table] = [name for name in columns[table] if name != dropped]
 
     def rows():
         with closing(sqlite3.connect(file)) as database:

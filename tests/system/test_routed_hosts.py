@@ -13,7 +13,7 @@ from jetbridge.model.fleet import FailSpec
 from jetbridge.model.host_network import FilterRule, tap_name
 from jetbridge.model.routed import HOST_NETWORK
 from tests.system.cloud import fleet, host
-from tests.system.joined import JoinedCloud, with_hello
+from tests.system.joined import JoinedCloud
 from tests.system.teams import Teams, with_users
 
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
@@ -140,25 +140,17 @@ def test_a_host_that_was_away_catches_up_and_a_failing_one_starts_no_guest(cloud
     assert ["nft failed" in each["cause"] for each in findings if each["code"] == "network.update"] == [True]
 
 
-def test_adoption_keeps_existing_servers_and_leaves_out_an_older_agent(cloud, capsys):
+def test_adoption_keeps_existing_servers(cloud, capsys):
     old = boot(cloud, "h1")
     before = address(cloud, old), cloud.domains("h1")
-    cloud.stop_host("h2")
-    cloud.start_host(
-        "h2", with_hello(calls=lambda hello: frozenset(each for each in hello.calls if "routing." not in each))
-    )
-    cloud.wait_connected("h2")
     assert "overlaps the route of host h1" in command(
         cloud, capsys, "network", "adopt", "--subnet=172.24.0.0/20", status=1
     )
     printed = command(cloud, capsys, "network", "adopt")
-    assert "is now routed: 10.213.0.0/16, on 1 host." in printed
-    assert "host h2 is not on it" in printed
+    assert "is now routed: 10.213.0.0/16, on 2 hosts." in printed
     assert "1 port stays on libvirt's network" in printed
     assert (address(cloud, old), cloud.domains("h1")) == before
     assert adopt(cloud, subnet="10.50.0.0/20")["changed"]
-    refused = cloud.boot(cloud.small, networks=[{"uuid": "default"}], host="h2")
-    assert "is not on the routed network" in cloud.wait(refused, "ACTIVE", "ERROR")["fault"]["message"]
     assert address(cloud, boot(cloud, "h1")).startswith("10.50.")
     assert address(cloud, boot(cloud, "h2", "libvirt-default")).startswith("192.168.122.")
     assert "so its subnet cannot change" in command(cloud, capsys, "network", "adopt", "--subnet=10.9.0.0/16", status=1)

@@ -14,7 +14,6 @@ from jetbridge.model.routed import NETWORK_ID
 from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from tests.system import routed
-from tests.system.released_agents import mixed_cloud, unpack
 from tests.system.routed import API, OWN_API, Members
 from tests.system.teams import with_users
 
@@ -188,37 +187,3 @@ def test_a_restore_keeps_the_present_way_out_and_the_hold_on_a_forgotten_floatin
     assert on_host(cloud).way_out == DEFAULT
     wanted = {"floatingip": {"floating_network_id": lan}}
     assert "Try again" in Members(cloud).refusal(409, "POST", f"{API}/floatingips", wanted, "bo")
-
-
-@pytest.mark.slow
-def test_an_older_agent_still_starts_guests_and_status_names_it(tmp_path_factory, capsys):
-    def output(*words):
-        capsys.readouterr()
-        assert run([*words, "--url", cloud.url]) == 0
-        return " ".join("".join(capsys.readouterr()).split())
-
-    with mixed_cloud(unpack("2b609669", tmp_path_factory.mktemp("release")), tmp_path_factory) as cloud:
-        routed.adopt(cloud)
-        output("network", "allow", "tcp/2049", "--privileged-ports")
-        for name in ("new", "old"):
-            cloud.wait(cloud.boot(cloud.flavor(name, {}), networks=routed.ROUTED, host=name), "ACTIVE")
-        warning = "the older agent on old cannot limit outbound access"
-        assert warning in output("network", "show")
-        assert warning in output("status")
-        output("network", "allow", "everything", "--privileged-ports")
-        assert warning not in output("status")
-
-
-@pytest.mark.slow
-def test_an_agent_without_the_record_starts_guests_and_hides_no_other_hosts_refusals(tmp_path_factory, command):
-    with mixed_cloud(unpack("b252bbcb", tmp_path_factory.mktemp("release")), tmp_path_factory) as cloud:
-        routed.adopt(cloud)
-        server = cloud.boot(cloud.flavor("small", {}), networks=routed.ROUTED, host="old", name="42")
-        assert cloud.wait(server, "ACTIVE")["OS-EXT-SRV-ATTR:hostname"] == "server-42"
-        cloud.hypervisor("new")._machine.refusals += [
-            Refusal(routed.enforced(cloud, server).project_id, "10.50.0.8", 0)
-        ]
-        output = command(cloud, "network show")
-        assert "network allow 10.50.0.8 --project" in output
-        assert "host old are not listed: its agent is of an earlier release" in output
-        assert "findings" in json.loads(command(cloud, "doctor --host old --json", code=None))

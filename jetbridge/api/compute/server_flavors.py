@@ -113,7 +113,7 @@ def new_flavor(call: Call, server: Server, flavor_id: str, *, may_undo_growth: b
     old = server.flavor
     if may_undo_growth and has_smaller_disk(flavor, old):
         payload = {"server_uuid": server.uuid, "storage": server.folder, "virtual_sizes": True}
-        old = as_on_disk(old, call_agent(call, server, "measure_disks", payload).get("virtual_sizes", {}))
+        old = as_on_disk(old, call_agent(call, server, "measure_disks", payload)["virtual_sizes"])
     is_of_same_model = flavor.flavorid in generated and family_of(flavor.name) == family_of(old.name)
     if is_of_same_model or flavor.flavorid == old.flavorid:
         flavor = keeping_disk(flavor, old)

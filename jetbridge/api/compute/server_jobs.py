@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from dataclasses import replace
 
 from pydantic import StrictBool
@@ -18,7 +17,6 @@ from jetbridge.api.fields import Line
 from jetbridge.db import actions, queue
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, JetbridgeError
-from jetbridge.model import refusals
 from jetbridge.model.admission import Facts, resolve
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
@@ -31,7 +29,6 @@ from jetbridge.model.workflow.actions import REPLACE_JOB, RUN_JOB, RUN_JOB_THROU
 from jetbridge.steps import admission, jobs, turn_rules, turns, waiting
 from jetbridge.steps.stop_warnings import holds_gpus
 
-HOST_TIMEOUT_SECONDS = 10.0
 ACTION = "run_job"
 """The name of a submission through SSH in the server's history. Any other job shows there as its start."""
 
@@ -48,7 +45,7 @@ def submit(call: Call, server: Server, body: Submission) -> str | None:
     """Store the job. Return the script that starts it, if SSH must do that."""
     if body.through_ssh:
         return _submit_through_ssh(call, server, body)
-    if body.replace and _take_place(call, server, body):
+    if body.replace and call.services.database.write(lambda conn: _take_place(call, conn, server.uuid, body)):
         return None
     wait = default_wait(call, server) if body.wait is None else body.wait
     if server.vm_state is VmState.ACTIVE and server.footprint is Footprint.WITHOUT_GPUS:
@@ -58,7 +55,6 @@ def submit(call: Call, server: Server, body: Submission) -> str | None:
     if server.vm_state is VmState.SHELVED_OFFLOADED:
         _unshelve(call, server, body, wait)
         return None
-    _check_agent(call, server)
     server_turns.power(
         call, server.uuid, RUN_JOB, stay=body.stay, wait=wait, duration=body.duration, job=body.content()
     )
@@ -86,21 +82,6 @@ def _check_after_stop(call: Call, server: Server, body: Submission, wait: str) -
     admits = server_turns.admit_as_if_stopped
     server_turns.check_start(
         call, server.uuid, RUN_JOB, stay=body.stay, wait=wait, duration=body.duration, admits=admits
-    )
-    _check_agent(call, server)
-
-
-def _check_agent(call: Call, server: Server) -> None:
-    is_supported = True
-    with suppress(JetbridgeError):  # the host checks again at the job's turn
-        is_supported = _supports_jobs(call, server)
-    if not is_supported:
-        raise refusals.OLD_AGENT.of().error(server)
-
-
-def _supports_jobs(call: Call, server: Server) -> bool:
-    return bool(
-        call_agent(call, server, "supports_jobs", {"server_uuid": server.uuid}, HOST_TIMEOUT_SECONDS)["supported"]
     )
 
 
@@ -153,10 +134,6 @@ def _submit_through_ssh(call: Call, seen: Server, body: Submission) -> str:
         seconds = None if body.duration is None else parse_stated(body.duration)
         jobs.submit_through_ssh(conn, call.context, server, body.content(), seconds)
 
-    with call.services.database.read() as conn:
-        admit(call, conn, seen.uuid, RUN_JOB_THROUGH_SSH)
-    if not _supports_jobs(call, seen):  # no start follows, at which the host would check again
-        raise refusals.OLD_AGENT.of().error(seen)
     call.services.database.write(write)
     try:
         return str(call_agent(call, seen, "job_script", {"server_uuid": seen.uuid})["script"])
@@ -168,16 +145,8 @@ def _submit_through_ssh(call: Call, seen: Server, body: Submission) -> str:
 # A server that waits
 
 
-def _take_place(call: Call, server: Server, body: Submission) -> bool:
+def _take_place(call: Call, conn: Connection, uuid: str, body: Submission) -> bool:
     """Give the job to the server's waiting request, in place of any queued job. Return False if it has neither."""
-    if server.task_state is not None and server.host is not None and not server.has_open_job:
-        with call.services.database.read() as conn:
-            admit(call, conn, server.uuid, REPLACE_JOB)
-        _check_agent(call, server)  # the job's refusal at the turn would cost the place
-    return call.services.database.write(lambda conn: _replace(call, conn, server.uuid, body))
-
-
-def _replace(call: Call, conn: Connection, uuid: str, body: Submission) -> bool:
     queue.lock(conn)  # no request gets a host meanwhile
     seen = find(call, uuid, conn)
     if not seen.has_open_job and seen.task_state is None:

@@ -14,7 +14,16 @@ from jetbridge.api.jetbridge.views import device_view, host_facts, pool_view
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
-from jetbridge.db import cleanings, compute_nodes, host_space, inventory, pci_devices, pools, providers
+from jetbridge.db import (
+    cleanings,
+    compute_nodes,
+    host_credentials,
+    host_space,
+    inventory,
+    pci_devices,
+    pools,
+    providers,
+)
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.compute_nodes import ComputeNode
@@ -55,12 +64,14 @@ def hosts(services: ServicesOf, context: ContextOf) -> HostList:
         devices = _count_by_host(pci_devices.listing(conn))
         errors = providers.errors(conn)
         free = host_space.by_host(conn)
+        link_problems = host_credentials.problems(conn)
     views: list[HostView] = []
     for node in nodes:
         agent, used = agents.get(node.host), usage.get(node.id, compute_nodes.Usage())
         view: HostView = {
             **host_facts(node, used, agent, errors.get(node.id), free.get(node.host)),
             "state": "up" if agent is not None and agent.is_alive(now, down_time) else "down",
+            "link_problem": link_problems.get(node.host),
             "devices": dict(devices.get(node.host, {})),
             "other_devices": dict(others[node.id]),
         }

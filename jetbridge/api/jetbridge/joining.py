@@ -100,7 +100,7 @@ def summary(conn: Connection) -> HostLinks:
         + sum(bool(each.credential) for name, each in joined.items() if name not in hosts),
         "on_database": len(hosts - joined.keys()),
         "other_versions": dict(versions),
-        "problems": {host: each.problem for host, each in sorted(joined.items()) if each.credential and each.problem},
+        "problems": host_credentials.problems(conn),
         "duplicates": {
             host: each.duplicate_address
             for host, each in sorted(joined.items())

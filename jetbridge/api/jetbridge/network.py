@@ -25,7 +25,6 @@ from jetbridge.db import (
     host_allowances,
     provider_networks,
     routed,
-    wireguard_peers,
 )
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound, NotSupported
@@ -94,8 +93,8 @@ def show(call: ComputeCall, names: NamesOf) -> NetworkView:
     """Show the routed ``network``, or null if there is none, with its ``offers`` of floating IPs.
 
     Guests may reach the host services in ``allowances``, and the ``destinations``. Members see those that apply to
-    them, without hosts. The agents of ``outdated_hosts`` cannot enforce the destinations. ``is_admin`` says whether the
-    caller may change these, and list what was refused.
+    them, without hosts. ``is_admin`` says whether the caller may change these, and list what was refused.
+    ``outdated_hosts`` is always empty.
     """
     with call.services.database.read() as conn:
         network = routed.get(conn) if call.services.neutron is None else None
@@ -112,7 +111,7 @@ def show(call: ComputeCall, names: NamesOf) -> NetworkView:
                 for each in destinations.listing(conn)
                 if call.context.sees(each.project_id or call.context.project)
             ],
-            "outdated_hosts": outdated_hosts(conn) if call.allowed(UPDATE) else [],
+            "outdated_hosts": [],  # the previous release's client requires it; remove it in the next release
             "is_admin": call.allowed(UPDATE),
         }
 
@@ -220,12 +219,6 @@ def deny_destination(destination_id: Line, call: ComputeCall) -> None:
     """Remove a destination. This also ends the open connections that only it allowed."""
     if not write(call.services, lambda conn: destinations.delete(conn, destination_id)):
         raise NotFound(noun="Destination", key=destination_id)
-
-
-def outdated_hosts(conn: Connection) -> list[str]:
-    """Return the hosts whose older agents let guests reach more than the destinations."""
-    hosts = wireguard_peers.outdated(conn)
-    return [] if not hosts or way_out.is_unrestricted(destinations.listing(conn)) else hosts
 
 
 def _require_outside(conn: Connection, prefix: IPv4Network, cidr: str) -> None:

@@ -18,7 +18,7 @@ from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.db import destinations, floating_ips, host_addresses, routed, services, wireguard_peers
 from jetbridge.db.clock import utcnow
-from jetbridge.errors import JetbridgeError, NotSupported
+from jetbridge.errors import JetbridgeError
 from jetbridge.model.refused_destinations import Refusal, allow_command, finding, to_list
 from jetbridge.views.findings import FindingView
 from jetbridge.views.network import RefusedDestination, RefusedDestinationList
@@ -76,8 +76,6 @@ def _recent(call: Call, names: Names, only_host: str | None = None) -> tuple[dic
         try:
             # `network allow` takes no other project.
             hosts |= {each: host for each in reply.result() if _is_project(each.project_id, names.projects)}
-        except NotSupported:
-            unread[host] = "its agent is of an earlier release, and drops refused packets without an error or a record"
         except JetbridgeError as error:
             unread[host] = error.message
     return {each: hosts[each] for each in to_list(hosts, allowed, closed)}, dict(sorted(unread.items()))

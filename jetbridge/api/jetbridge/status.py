@@ -13,7 +13,7 @@ from jetbridge import __version__
 from jetbridge.api import idle_gpus
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.server_views import timestamp
-from jetbridge.api.jetbridge import channels, drain, flavor_sizes, joining, network, space
+from jetbridge.api.jetbridge import channels, drain, flavor_sizes, joining, space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.recovery.routes import backups
 from jetbridge.api.policy import needs
@@ -66,7 +66,6 @@ def status(services: ServicesOf, context: ContextOf) -> StatusView:
         control_services = service_rows.control_services(conn)
         same_version, differing = service_rows.versions(conn, cutoff)
         links = joining.summary(conn)
-        unenforced = network.outdated_hosts(conn)
         disks = space.summary(services, conn)
         nightly = backups.summary(conn, services.backup_notes)
         sending = channels.summary(conn)
@@ -110,7 +109,6 @@ def status(services: ServicesOf, context: ContextOf) -> StatusView:
         "helper_problems": fleet.helper_problems,
         "network_problems": fleet.network_problems,
         "restarts_due": _restarts_due(fleet.replaced_code),
-        "way_out_unenforced": unenforced,
         "certificate": _certificate(services),
         "devices": dict(sorted(fleet.devices.items())),
         "other_devices": dict(other_devices),

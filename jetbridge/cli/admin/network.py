@@ -15,7 +15,7 @@ from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.errors import Invalid
 from jetbridge.model.refused_destinations import ago
-from jetbridge.model.way_out import LAN, may_include, outdated_agents, parse_target
+from jetbridge.model.way_out import LAN, may_include, parse_target
 from jetbridge.reasons import some
 
 if TYPE_CHECKING:
@@ -26,7 +26,6 @@ if TYPE_CHECKING:
         FloatingOffer,
         HostAllowanceView,
         NetworkPermission,
-        NetworkView,
         RefusedDestinationList,
     )
 
@@ -89,7 +88,6 @@ def show(service: Service, as_json: Json = False) -> None:
         _print_destinations(found["destinations"])
         if refusals:
             _print_refusals(refusals)
-        _warn_of_outdated_hosts(found)
 
 
 @network.command()
@@ -263,7 +261,6 @@ def _deny_destination(client: Client, text: str, target: str, project: str | Non
         _print_removed(text, each, None)
     after = client.network.show()
     _warn_of_remaining(found[0], after["destinations"])
-    _warn_of_outdated_hosts(after)
 
 
 def _print_removed(text: str, entry: NetworkPermission, host: str | None) -> None:
@@ -309,13 +306,6 @@ def _parse(text: str, host: str | None) -> _Ports | str:
         return parse_target(text)
     except Invalid as error:
         raise CliError(error.message, USAGE) from None
-
-
-def _warn_of_outdated_hosts(found: NetworkView) -> None:
-    from jetbridge.cli.shared.output import warn
-
-    if hosts := found["outdated_hosts"]:
-        warn(outdated_agents(hosts))
 
 
 def _range(text: str) -> AddressRange:

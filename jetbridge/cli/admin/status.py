@@ -16,7 +16,6 @@ from jetbridge.cli.shared.output import cell, console, print_json
 from jetbridge.cli.shared.sentences import said
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import local_time, with_local_times
-from jetbridge.model.way_out import outdated_agents
 from jetbridge.reasons import counted, some
 
 if TYPE_CHECKING:
@@ -258,8 +257,6 @@ def _problems(report: StatusView) -> Lines:
         yield f"{host}: {problem}", "red"
     for host, problem in report.get("network_problems", {}).items():
         yield f"{host}: its guests are cut off: {cell(problem)}. See `jetbridge doctor --host {host}`", "red"
-    if hosts := report.get("way_out_unenforced"):
-        yield f"network  {outdated_agents(hosts)}", "red"
     for host, error in report["probe_errors"].items():
         yield f"{host}: discovery fails, its devices are unknown: {error}", "red"
     for host, error in report["report_errors"].items():

@@ -14,7 +14,7 @@ from jetbridge.compute.operations import guest, volume_moves
 from jetbridge.db import claims as claim_rows
 from jetbridge.db import compute_nodes, request_specs
 from jetbridge.db.connection import Connection
-from jetbridge.errors import ClaimLost, Conflict, JetbridgeError, NotSupported
+from jetbridge.errors import ClaimLost, Conflict, JetbridgeError
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.disk import revert_advice
@@ -85,10 +85,7 @@ def _fit_firmware_to_image(host: AgentHost, run: StepRun) -> None:
         return
     if platform_of(node.cpu_info).arch != "x86_64":
         return
-    try:
-        loaders = host.connection.disks.boot_loaders(server.folder)
-    except NotSupported:  # an older agent
-        return
+    loaders = host.connection.disks.boot_loaders(server.folder)
     own = in_effect(properties)
     wanted = for_recreated_disk(loaders, own)
     if wanted == own or (wanted == "bios" and _requires_secure_boot(claim)):
@@ -107,7 +104,7 @@ def _requires_secure_boot(claim: Claim) -> bool:
 
 
 def _copy(host: AgentHost, run: StepRun, source_host: str | None) -> None:
-    """A start cannot be reverted, so it may link the disks. Unlike a migration, it must never copy unencrypted."""
+    """A start cannot be reverted, so it may link the disks."""
     old, new, is_start = run.source.server, run.target.server, not run.workflow.is_migration
     progress, share = guest.progress_of(host, run), volume_moves.disks_share(host, run)
     # A released server's disk gets the size of a new flavor only at its next start, so the change can be undone.
@@ -122,7 +119,6 @@ def _copy(host: AgentHost, run: StepRun, source_host: str | None) -> None:
         root_gb,
         lambda percent: progress(percent * share),
         may_link=is_start,
-        encrypted=is_start,
     )
 
 

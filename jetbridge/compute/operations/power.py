@@ -123,7 +123,7 @@ def set_paused(host: AgentHost, run: StepRun, *, paused: bool) -> None:
         except HypervisorError as error:
             if paused or _state_of(host, run.server) != "paused":
                 raise
-            # QEMU cannot continue after an internal error, and an older agent cannot wake a sleeping guest.
+            # QEMU cannot continue after an internal error.
             fix = f"`openstack server reboot --hard {run.server.uuid}` restarts the guest, which loses its unsaved data"
             raise HypervisorError(f"{error.message}. {fix}") from error
 

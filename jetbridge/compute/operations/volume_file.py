@@ -84,7 +84,7 @@ def upload(host: AgentHost, run: StepRun) -> None:
         elif not run.details.upload_started:
             raise Conflict(f"Image {image_id} already has data that is not from this volume. Retry")
     finally:
-        with suppress(HypervisorError):  # an older agent lacks the call, and has staged nothing
+        with suppress(HypervisorError):  # it must not hide the upload's own result
             host.connection.volumes.clear_staging(volume.id)
     _finish(host, run, status=VolumeStatus.AVAILABLE)
 

@@ -96,7 +96,7 @@ def grow(host: AgentHost, run: StepRun) -> None:
     """Tell a running guest the volume's new size. A stopped guest sees it when it starts."""
     device, info = _device(run), power.info_of(host, run.server)
     if device is not None and info is not None and info.state in RUNNING:
-        # Events can arrive out of order, and an older agent would shrink the volume to an earlier event's size.
+        # Events can arrive out of order.
         with host.database.read() as conn:
             known = operations.of_server(conn, run.server.uuid)
         size_gb = max(each.fields.volume_gb for each in known if each.fields.volume == device.uuid)

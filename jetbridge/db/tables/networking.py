@@ -200,7 +200,6 @@ wireguard_peers = Table(
     Column("public_key", short_text(64), nullable=False),
     Column("address", short_text(64)),
     Column("port", Integer, nullable=False),
-    Column("level", Integer),  # of the host's agent
 )
 
 network_tags = Table(

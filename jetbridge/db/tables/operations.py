@@ -18,7 +18,6 @@ builds = Table(  # operations of every kind
     Column("heartbeat", moment(), nullable=False),
     Column("attempts", Integer, nullable=False, default=0),  # the number of hosts that have failed
     Column("tried_hosts", long_text(), nullable=False, default="[]"),
-    Column("alternates", long_text(), nullable=False, default="[]"),  # unused; kept for operators' queries
     Column("reason", long_text()),
     Column("details", long_text()),
     *timestamps(),

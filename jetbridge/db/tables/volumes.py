@@ -65,5 +65,4 @@ volume_folders = Table(
     Column("host", short_text(255), primary_key=True),
     Column("separate_gb", Integer),
     Column("problem", long_text()),
-    Column("old_agent", Boolean, nullable=False, server_default=false()),
 )

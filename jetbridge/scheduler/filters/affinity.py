@@ -69,9 +69,6 @@ class VolumeHostFilter(SubsetFilter):
         room = constraints.volume_rooms.get(state.host, VolumeRoom())
         if obstacle := next((each.obstacle for each in moving if each.obstacle), None):
             return Reason("volume.host", f"the server's {obstacle}", hint="only the volume's own host can be used")
-        if moving and room.old_agent:
-            text = f"the agent on host {state.host} is too old to receive the server's local volumes"
-            return Reason("volume.agent", text, hint="upgrade Jetbridge on the host")
         if not room.is_usable:
             return Reason("volume.folder", "the host cannot use its volume folder", hint="`jetbridge audit` says why")
         free = room.free_gb

@@ -12,20 +12,10 @@ HOME_IS_DOWN = Reason("move.home_down", "the host that has the server's disks is
 
 
 class HomeHostFilter(SubsetFilter):
-    """Refuses the hosts to which a start cannot copy the disks."""
+    """Refuses all other hosts while the home is down."""
 
     def check(self, state: HostState, spec: RequestSpec) -> Reason | None:
-        barriers = spec.constraints.barriers
-        if barriers is None or state.host == spec.home:
-            return None
-        if barriers.home_is_down:
-            return HOME_IS_DOWN
-        if state.host not in barriers.unencrypted:
-            return None
-        old = spec.home if barriers.home_is_old else state.host
-        text = f"the agent on host {old} is too old to encrypt the copy of the server's disks"
-        return Reason("move.unencrypted", text, hint="an admin can upgrade Jetbridge there, or migrate the server")
+        return HOME_IS_DOWN if spec.constraints.home_is_down and state.host != spec.home else None
 
     def refusals(self, fleet: Fleet, spec: RequestSpec) -> Refusals:
-        barriers = spec.constraints.barriers
-        return {} if barriers is None else self.check_named(fleet, spec, {str(spec.home), *barriers.unencrypted})
+        return self.check_named(fleet, spec, {str(spec.home)}) if spec.constraints.home_is_down else {}

@@ -9,7 +9,6 @@ from functools import partial
 from jetbridge.db import host_credentials
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
-from jetbridge.db.host_credentials import HostCredential
 from jetbridge.errors import JetbridgeError
 from jetbridge.hostlink import wire
 from jetbridge.hostlink.link import Link
@@ -27,11 +26,6 @@ async def is_other_machine(link: Link, earlier: Link) -> bool:
     if is_same_agent or link.credential != earlier.credential:
         return False
     return await earlier.answers(SAME_ADDRESS_SECONDS if link.address == earlier.address else 2 * wire.PING_SECONDS)
-
-
-def was_refused(link: Link, stored: HostCredential) -> bool:
-    """Recognise a refused machine by its address, if its agent is too old to remember the refusal itself."""
-    return link.hello.run_id is None and link.address == stored.duplicate_address != stored.address
 
 
 def refuse(database: Database, link: Link) -> None:

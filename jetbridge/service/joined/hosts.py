@@ -79,7 +79,6 @@ class JoinedHosts:
         self.sessions: dict[str, Session] = {}
         self._newest_links: dict[str, Link] = {}  # the newest link of each host that has a thread
         self._stability: dict[str, Stability] = {}
-        self._too_many_notes: set[str] = set()  # the hosts whose older agent cannot list its volumes in one message
         self._registrations, self._starts = threading.Semaphore(STARTS_AT_ONCE), threading.Semaphore(STARTS_AT_ONCE)
         database: Any = SharedDatabase(shared.database)
         self._session_resources = replace(
@@ -216,8 +215,6 @@ class JoinedHosts:
         """Run one host's sessions, starting each only after all threads of the previous session have ended."""
         while True:
             began = time.monotonic()
-            if link.host in self._too_many_notes:
-                link.hello = link.hello.model_copy(update={"calls": link.hello.calls - {"volumes.notes"}})
             stability = self._stability.get(link.host, Stability())
             session = Session(link, self._session_resources, self._settings, self._images, stability)
             self.sessions[link.host] = session
@@ -227,8 +224,6 @@ class JoinedHosts:
                 session.serve()
             finally:
                 self._stability[link.host] = session.finish()
-            if "volumes.notes" in link.oversized:
-                self._too_many_notes.add(link.host)
             time.sleep(max(began + SESSION_SECONDS - time.monotonic(), 0))
             with self._lock:
                 del self.sessions[link.host]

@@ -94,10 +94,6 @@ class Session:
         """
         with self._closing_link_on_error():
             link, database = self.link, self._resources.database
-            with database.read() as conn:
-                stored = host_credentials.find(conn, link.host)
-            if stored and duplicates.was_refused(link, stored):
-                self._refuse_duplicate()
             agent = self._agent()
             self._agents.register([link.host])
             database.write(lambda conn: host_credentials.record_machine(conn, link.host, self.owner, link.address))
@@ -149,8 +145,6 @@ class Session:
 
     def _hold_leftover_locks(self) -> None:
         """Take the locks under which earlier sessions made the calls that still run. Their operations then wait."""
-        if "leftovers.locks" not in self.link.hello.calls:
-            return
         held = {name: ExitStack() for name in self.link.call(CALLS["leftovers.locks"])}
         if held:
             logger.info("Host %s still runs earlier calls for %d servers or volumes", self.link.host, len(held))
@@ -195,9 +189,7 @@ class Session:
 
     def _agent(self) -> ComputeAgent:
         link, hello = self.link, self.link.hello
-        if not wire.OLDEST_PROTOCOL <= hello.protocol <= wire.PROTOCOL:
-            older = "this host" if hello.protocol < wire.PROTOCOL else "the control plane"
-            raise NotSupported(f"Jetbridge {__version__} cannot serve an agent of {hello.version}. Upgrade {older}.")
+        _require_served_release(link.host, hello)
 
         def proxy(interface: str) -> Any:
             served = any(name.startswith(f"{interface}.") for name in hello.calls)
@@ -249,3 +241,17 @@ class Session:
     def _refuse_duplicate(self) -> NoReturn:
         duplicates.refuse(self._resources.database, self.link)
         raise LinkLost
+
+
+def _require_served_release(host: str, hello: wire.Hello) -> None:
+    """Raise ``NotSupported`` unless the agent is of this release or the previous one."""
+    if hello.is_too_old:
+        raise NotSupported(
+            f"The agent on host {host} ({hello.version}) is too old for this controller ({__version__})."
+            f" Upgrade Jetbridge on {host}. Its guests keep running."
+        )
+    if hello.protocol > wire.PROTOCOL:
+        raise NotSupported(
+            f"The agent on host {host} ({hello.version}) is newer than this controller ({__version__})."
+            " Upgrade Jetbridge on the controller."
+        )

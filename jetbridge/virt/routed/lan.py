@@ -9,7 +9,7 @@ from functools import cached_property
 from ipaddress import IPv4Address, IPv4Interface, IPv4Network
 from typing import Any
 
-from jetbridge.model.host_network import BRIDGE, LEVEL, WIREGUARD, HostFacts
+from jetbridge.model.host_network import BRIDGE, WIREGUARD, HostFacts
 from jetbridge.virt.routed import ip_listing
 from jetbridge.virt.routed.commands import run
 
@@ -161,4 +161,4 @@ class Lan:
 
     def facts(self, key: str | None = None) -> HostFacts:
         addresses = tuple(str(address) for address, _ in self._addresses)
-        return HostFacts(addresses, self.gateways, self.subnets, key, LEVEL)
+        return HostFacts(addresses, self.gateways, self.subnets, key)

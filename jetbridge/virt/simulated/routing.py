@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from ipaddress import IPv4Network
 
 from jetbridge.errors import NotSupported
-from jetbridge.model.host_network import LEVEL, HostFacts, NetworkProblem, NetworkUpdate, updated
+from jetbridge.model.host_network import HostFacts, NetworkProblem, NetworkUpdate, updated
 from jetbridge.model.network_problems import ProbeStep
 from jetbridge.model.refused_destinations import Refusal
 from jetbridge.model.routed import HOST_NETWORK
@@ -28,7 +28,7 @@ class SimulatedRouting:
         digest = hashlib.sha256(self._machine.host.encode()).digest()
         address = LAN[2 + int.from_bytes(digest) % (LAN.num_addresses - 3)]
         key = base64.b64encode(digest).decode() if self._machine.state.routed_subnet else None
-        return HostFacts((f"{address}/{LAN.prefixlen}",), (str(LAN[1]),), (str(LAN),), key, LEVEL)
+        return HostFacts((f"{address}/{LAN.prefixlen}",), (str(LAN[1]),), (str(LAN),), key)
 
     def apply(self, update: NetworkUpdate) -> bool:
         machine = self._machine

@@ -5,8 +5,7 @@ from functools import partial
 import pytest
 
 from jetbridge.api.network import routes as network
-from jetbridge.db import routed, routed_state, wireguard_peers
-from jetbridge.model.host_network import Peer
+from jetbridge.db import routed, routed_state
 from jetbridge.model.routed import NETWORK_ID
 from tests.unit.api.app import open_api
 
@@ -36,12 +35,4 @@ def test_hosts_that_follow_the_changes_get_the_new_mtu(api):
 @pytest.mark.parametrize("mtu", [0, 1499, 9001])
 def test_an_mtu_out_of_range_is_refused(api, mtu):
     assert f"mtu. Value: {mtu}. Give 1500 to 9000." in set_mtu(api, mtu).text
-    assert state(api).network.mtu == 1500
-
-
-def test_an_older_agent_keeps_the_mtu_as_it_is(api):
-    api.services.database.write(lambda conn: wireguard_peers.save(conn, "old", Peer("key", None, 8773), level=1))
-    response = set_mtu(api, 8920)
-    assert response.status_code == 409
-    assert "The agents on old are of an earlier release" in response.text
     assert state(api).network.mtu == 1500

@@ -26,7 +26,7 @@ def sparse_file(path, size):
 
 
 def on_the_wire(path):
-    with connect_to(LOOPBACK, *disk_stream.offer([path], LOOPBACK, sparse=True)) as peer:
+    with connect_to(LOOPBACK, *disk_stream.offer([path], LOOPBACK)) as peer:
         return peer.recv(MIB, socket.MSG_WAITALL)
 
 
@@ -34,10 +34,10 @@ def receive(data, target, **limit):
     disk_stream.receive(io.BufferedReader(io.BytesIO(data)), target, 0, lambda percent: None, **limit)
 
 
-@pytest.mark.parametrize(("sparse", "encrypted"), [(False, False), (True, False), (True, True)])
-def test_a_file_arrives_whole_and_keeps_its_holes(tmp_path, sparse, encrypted):
+@pytest.mark.parametrize("encrypted", [False, True])
+def test_a_file_arrives_whole_and_keeps_its_holes(tmp_path, encrypted):
     source, tls = sparse_file(tmp_path / "source", 8 * MIB + 1), new_link_certificate() if encrypted else None
-    port, secret = disk_stream.offer([source], LOOPBACK, sparse=sparse, tls=tls)
+    port, secret = disk_stream.offer([source], LOOPBACK, tls=tls)
     with disk_stream.opened(Relay(LOOPBACK, port, secret, tls and tls.certificate)) as stream:
         disk_stream.receive(stream, copy := tmp_path / "copy", 0, lambda percent: None)
     assert (copy.read_bytes() == source.read_bytes(), copy.stat().st_blocks * 512 < 4 * MIB) == (True, True)
@@ -51,7 +51,7 @@ def test_holes_do_not_travel(tmp_path):
 
 def test_a_sender_with_another_key_is_refused(tmp_path):
     source = sparse_file(tmp_path / "source", MIB)
-    port, secret = disk_stream.offer([source], LOOPBACK, sparse=True, tls=new_link_certificate())
+    port, secret = disk_stream.offer([source], LOOPBACK, tls=new_link_certificate())
     with (
         pytest.raises(ssl.SSLCertVerificationError),
         disk_stream.opened(Relay(LOOPBACK, port, secret, new_link_certificate().certificate)),
@@ -63,6 +63,7 @@ def test_a_sender_with_another_key_is_refused(tmp_path):
     ("damage", "error"),
     [
         (lambda sent: sent.replace(b"second", b"SECOND"), "different checksum"),
+        (lambda sent: sent[8:], "other than a file"),
         (lambda sent: sent[:-20], "ended early"),
         (lambda sent: sent[:16] + struct.pack(">Q", GIB) + sent[24:], "outside the file"),
         (lambda sent: sent[:8] + struct.pack(">Q", GIB) + sent[16:], f"at most {MIB} are expected"),

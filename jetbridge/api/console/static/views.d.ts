@@ -1103,6 +1103,7 @@ type HostView = {
   space: SpaceView | null;
   servers: number;
   state: "up" | "down";
+  link_problem: string | null;
   devices: Record<string, number>;
   other_devices: Record<string, Record<string, number>>;
 };
@@ -2243,7 +2244,6 @@ type StatusView = {
   helper_problems: Record<string, string>;
   network_problems: Record<string, string>;
   restarts_due: Record<string, string>;
-  way_out_unenforced: string[];
   certificate: CertificateStatus | null;
   devices: Record<string, number>;
   other_devices: Record<string, Record<string, number>>;

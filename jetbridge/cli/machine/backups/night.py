@@ -46,7 +46,7 @@ _CATCH_UPS = 2
 
 _IDLE_WAIT_SECONDS = 60
 _COPY_SECONDS = 12 * 3600
-"""An older agent copies a running server's disks before it sends the first byte, and reports no progress."""
+"""A host that cannot stream copies a running server's disks before it sends the first byte."""
 
 
 def label(subject: Mapping[str, Any]) -> str:

@@ -59,7 +59,7 @@ function* ofNotices(notices) {
 
 /** @param {StatusView} status @returns {Generator<Item>} */
 function* ofHosts(status) {
-  const { hosts, down_hosts, links, space, way_out_unenforced: outdated } = status;
+  const { hosts, down_hosts, links, space } = status;
   if (hosts.down) {
     const title = hosts.down === 1 ? "A host is down" : `${hosts.down} hosts are down`;
     const text = `No server can start or stop on ${some(down_hosts, hosts.down)}.`;
@@ -81,7 +81,6 @@ function* ofHosts(status) {
   for (const [host, address] of Object.entries(links.duplicates))
     yield ["bad", ["A second machine has the credential of ", hostLink(host)], `It is at ${address}, and is refused.`];
   for (const { host, error } of status.failed_hosts) yield ["warn", ["A start failed on ", hostLink(host)], error];
-  if (outdated.length) yield ["bad", "Outbound access is not limited", `Upgrade the agent on ${some(outdated)}.`];
 }
 
 /** @param {StatusView} status @returns {Generator<Item>} */

@@ -102,15 +102,13 @@ class HostUpload(Upload):
         super().__init__(call)
         self._targets, self._key = targets, call.services.new_id()
 
-    def is_supported(self) -> bool:
-        """Return False if a host's agent is too old. Raises if a host lacks the space."""
+    def require_space(self) -> None:
+        """Raise if a host lacks the space."""
         for host in self._hosts():
             disks = [each.disk for each in self._targets.values() if each.host == host]
             volume_bytes = sum(each.size for each in disks if each.role == "volume")
             sizes = {"guest_bytes": sum(each.size for each in disks) - volume_bytes, "volume_bytes": volume_bytes}
-            if not self._ask(host, "check_upload", sizes)["is_supported"]:
-                return False
-        return True
+            self._ask(host, "check_upload", sizes)
 
     def hand_over(self, conn: Connection, new_server: str | None = None) -> None:
         imported_images.renew(conn, self.recorded)  # raises if the upload was abandoned

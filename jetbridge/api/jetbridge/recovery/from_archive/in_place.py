@@ -17,7 +17,6 @@ from jetbridge.api.call import Call
 from jetbridge.api.jetbridge.recovery.from_archive import handover, missing_data, server_draft
 from jetbridge.api.jetbridge.recovery.from_archive.host_upload import (
     HostUpload,
-    Target,
     choose_host,
     guest_targets,
     scheduled_hosts,
@@ -25,7 +24,7 @@ from jetbridge.api.jetbridge.recovery.from_archive.host_upload import (
 )
 from jetbridge.api.jetbridge.recovery.from_archive.server_draft import Draft
 from jetbridge.api.jetbridge.recovery.from_archive.single_volume import checked_name
-from jetbridge.api.jetbridge.recovery.from_archive.upload import ImageUpload, Upload, temporary_image
+from jetbridge.api.jetbridge.recovery.from_archive.upload import Upload
 from jetbridge.api.jetbridge.recovery.rules import destination, restore_checks
 from jetbridge.api.jetbridge.recovery.rules.destination import Hosts
 from jetbridge.api.jetbridge.recovery.rules.restore_checks import Records, Wanted
@@ -141,7 +140,9 @@ def _plan_upload(
     for key, member in files.items():
         volume = placed[key]
         targets[member.name] = volume_target(member, str(volume.host), key, volume.size_gb)
-    return _upload_to(call, manifest, targets), placed
+    upload = HostUpload(call, targets)
+    upload.require_space()
+    return upload, placed
 
 
 def _read_hosts(conn: Connection) -> Hosts:
@@ -175,15 +176,6 @@ def _host_for(call: Call, hosts: Hosts, spec: RequestSpec | None, homeless: Sequ
         return new_machine
     destination.require_usable(host, hosts)
     return host
-
-
-def _upload_to(call: Call, manifest: archive.Manifest, targets: Mapping[str, Target]) -> Upload:
-    direct = HostUpload(call, targets)
-    if direct.is_supported():
-        return direct
-    # An older agent takes disks only from the image store.
-    images = {each.name: temporary_image(call, each) for each in manifest.files if each.name in targets}
-    return ImageUpload(call, images)
 
 
 def _restore_volume(

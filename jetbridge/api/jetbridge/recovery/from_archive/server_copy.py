@@ -24,7 +24,7 @@ from jetbridge.api.jetbridge.recovery.from_archive.host_upload import (
 )
 from jetbridge.api.jetbridge.recovery.from_archive.import_plan import ImportPlan
 from jetbridge.api.jetbridge.recovery.from_archive.server_draft import Draft
-from jetbridge.api.jetbridge.recovery.from_archive.upload import ImageUpload, Upload
+from jetbridge.api.jetbridge.recovery.from_archive.upload import Upload
 from jetbridge.db import operations, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.restores import forget_block_device
@@ -60,9 +60,8 @@ def prepare(call: Call, plan: ImportPlan, origin: str | None) -> Copy:
     host = choose_host(call, preferred, sum(sizes.values()), call.context.project)
     own = guest_targets(manifest, plan.flavor, host)
     volumes = {each.name: volume_target(each, host, plan.images[each.name].id, sizes[each]) for each in sizes}
-    if not (upload := HostUpload(call, own | volumes)).is_supported():
-        plan.require_image_space(call)
-        return Copy(call, plan, ImageUpload(call, plan.images), host)
+    upload = HostUpload(call, own | volumes)
+    upload.require_space()
     if origin is None or manifest.file("root") is None:
         return Copy(call, plan, upload, host)
     if image_id := origin_image.of_origin(call, plan, origin):

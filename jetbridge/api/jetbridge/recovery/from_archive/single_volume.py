@@ -58,8 +58,8 @@ def create(call: Call, reader: archive.Reader, options: ImportOptions, only_chec
     if options.to_host:
         host = choose_host(call, (), new.size_gb, call.context.project)
         direct = HostUpload(call, {member.name: volume_target(member, host, new.key, new.size_gb)})
-        if direct.is_supported():
-            upload, new = direct, replace(new, host=host)
+        direct.require_space()
+        upload, new = direct, replace(new, host=host)
     try:
         upload.receive(reader)
         volume = fill(call, upload, member, new)
