@@ -23,7 +23,7 @@ from jetbridge.config.sides import side_of
 from jetbridge.db.tables import metadata
 from jetbridge.extra_specs.key import Effect, Key
 from jetbridge.extra_specs.table import KEYS
-from jetbridge.policy.rules import RULES
+from jetbridge.policy.rules import RULES, WITH_KEYSTONE
 from jetbridge.sentences import Sentence
 from jetbridge.sentences.sentence import WORDS
 from jetbridge.sentences.wording import REMEDIES
@@ -172,6 +172,7 @@ def input_limits() -> Iterator[str]:
 def policy_rules() -> Iterator[str]:
     yield "# Policy rules"
     yield "Override these defaults in `[oslo_policy]policy_file`; see [Manage users](../how-to/authentication.md)."
+    yield "With Keystone, " + " and ".join(f"`{name}` is `{check}`" for name, check in WITH_KEYSTONE.items()) + "."
     yield table(("Rule", "Default"), ((f"`{name}`", f"`{check}`") for name, check in RULES.items()))
 
 

@@ -41,6 +41,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.token import Token
 from jetbridge.model.user import USER, KnownNames
 from jetbridge.policy.engine import Policy, default_policy, policy_source
+from jetbridge.policy.rules import WITH_KEYSTONE
 
 logger = logging.getLogger(__name__)
 
@@ -112,7 +113,7 @@ class Authenticator:
     @classmethod
     def from_settings(cls, settings: Settings) -> Authenticator:
         """Raises ``InvalidConfiguration``."""
-        policy = policy_source(settings.policy_file)
+        policy = policy_source(settings.policy_file, WITH_KEYSTONE if settings.auth_strategy == "keystone" else {})
         throttle = LoginThrottle(settings.failed_login_burst, settings.failed_login_delay)
         match settings.auth_strategy:
             case "none":

@@ -36,6 +36,7 @@ class Caller:
     may_overstay: bool
     project: str | None = None
     user: str | None = None
+    allows_if_own: Callable[[str], bool] = lambda rule: False
 
 
 SERVICE = Caller(lambda rule: True, is_admin=True, may_overstay=True)
@@ -206,7 +207,8 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[Refusa
 def _caller_objections(action: Action, facts: Facts, caller: Caller) -> Iterator[Refusal]:
     needs = action.needs
     if needs.rule is not None and not caller.allows(needs.rule):
-        yield refusals.POLICY.of(rule=needs.rule)
+        cause = refusals.OWNER_ONLY if caller.allows_if_own(needs.rule) else refusals.POLICY
+        yield cause.of(rule=needs.rule)
     if needs.unlocked and facts.server.locked and not caller.is_admin:
         may_unlock = caller.allows(_UNLOCK_RULE) and not facts.locked_by_admin
         yield refusals.LOCKED.of(by_admin=facts.locked_by_admin, remedy="unlock" if may_unlock else "ask_admin")

@@ -88,6 +88,9 @@ _UNTIL_BUILT = "[ Retry when it is built.{is_new:if}{advised:if}]"
 
 # The caller.
 POLICY = Cause(Forbidden, "refused.policy", "Policy doesn't allow {rule} to be performed.")
+OWNER_ONLY = Cause(
+    Forbidden, "refused.owner", "Policy doesn't allow {rule} to be performed: only the owner or an administrator may."
+)
 LOCKED = Cause(
     Conflict, "refused.locked", "Instance {uuid} is locked: [an administrator must {by_admin:if}]unlock it first."
 )

@@ -7,8 +7,9 @@ import logging
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 from pathlib import Path
+from types import MappingProxyType
 
 import yaml
 
@@ -71,12 +72,17 @@ def default_policy() -> Policy:
     return Policy({})
 
 
-def policy_source(path: str | None) -> Callable[[], Policy]:
-    """Return a function that gives the policy now in force. Raises ``InvalidConfiguration``."""
-    return default_policy if path is None else WatchedFile(Path(path).expanduser(), read_policy_file).current
+def policy_source(path: str | None, defaults: Mapping[str, str]) -> Callable[[], Policy]:
+    """Return a function that gives the policy now in force. Raises ``InvalidConfiguration``.
+
+    ``defaults`` replace those of ``RULES``, and the file overrides both.
+    """
+    if path is not None:
+        return WatchedFile(Path(path).expanduser(), partial(read_policy_file, defaults=defaults)).current
+    return cache(partial(Policy, defaults)) if defaults else default_policy
 
 
-def read_policy_file(path: Path) -> Policy:
+def read_policy_file(path: Path, defaults: Mapping[str, str] = MappingProxyType({})) -> Policy:
     """Read a YAML or JSON file of overrides. Raises ``InvalidConfiguration``."""
     try:
         overrides = yaml.safe_load(read_text(path)) or {}
@@ -85,7 +91,7 @@ def read_policy_file(path: Path) -> Policy:
         for name, check in overrides.items():
             if not isinstance(name, str) or not isinstance(check, str):
                 raise ValueError(f"rule {name} is {check!r}. Write its name and its check in quotes")
-        loaded = Policy(overrides)
+        loaded = Policy({**defaults, **overrides})
     except (OSError, NotText, ValueError, yaml.YAMLError) as error:
         raise InvalidConfiguration(reason=f"[oslo_policy]policy_file={path}: {error}") from None
     referenced = set(re.findall(r"rule:([^\s)]+)", " ".join(overrides.values())))
@@ -114,6 +120,9 @@ def require(context: RequestContext, rule: str, project: str | None = None, user
         return
     if context.delegation and rule in NEED_PASSWORD:
         raise Forbidden(f"Policy doesn't allow {rule} with an application credential. Log in with a password.")
+    if allowed(context, rule, project, context.user):
+        error = Forbidden(f"Policy doesn't allow {rule} to be performed: only the owner or an administrator may.")
+        raise error.with_sentence("refused.owner")
     for role in ("reader", "member", "admin", "service"):
         if allowed(replace(context, roles=context.roles | {role}), rule, project, user):
             error = Forbidden(f"Policy doesn't allow {rule} to be performed: it needs the role {role}.")

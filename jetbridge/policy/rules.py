@@ -10,6 +10,7 @@ MEMBER = "rule:project_member_or_admin"
 ADMIN = "rule:context_is_admin"
 SERVICE = "rule:service_or_admin"
 SELF = f"{ADMIN} or user_id:%(user_id)s"
+DESTROYER = "rule:may_destroy"
 
 BASE: Mapping[str, str] = {
     "context_is_admin": "role:admin",
@@ -24,8 +25,12 @@ BASE: Mapping[str, str] = {
     "project_member_or_admin": f"rule:project_member_api or {ADMIN}",
     "project_manager_or_admin": f"rule:project_manager_api or {ADMIN}",
     "service_or_admin": f"rule:service_api or {ADMIN}",
+    "may_destroy": f"{ADMIN} or (user_id:%(user_id)s and {MEMBER})",
 }
 """Rules that other rules and policy files refer to."""
+
+WITH_KEYSTONE: Mapping[str, str] = {"may_destroy": MEMBER}
+"""The defaults that differ with Keystone. As in Nova and Cinder, servers and volumes then belong to their project."""
 
 
 def _each(prefix: str, check: str, *names: str) -> dict[str, str]:
@@ -39,19 +44,20 @@ def _nova(resource: str, check: str, *actions: str) -> dict[str, str]:
 
 COMPUTE: Mapping[str, str] = {
     **_nova("servers", READER, "index", "detail", "show"),
-    **_nova("servers", MEMBER, "create", "update", "delete", "start", "stop", "reboot"),
+    **_nova("servers", MEMBER, "create", "update", "start", "stop", "reboot"),
+    **_nova("servers", DESTROYER, "delete", "rebuild", "revert_resize"),
     **_nova("servers", MEMBER, "create:attach_network", "create:zero_disk_flavor"),
     **_nova("servers", ADMIN, "index:get_all_tenants", "detail:get_all_tenants", "allow_all_filters"),
     **_nova("servers", ADMIN, "create:forced_host", "show:host_status", "show:fault_details"),
     "compute:servers:create:requested_destination": ADMIN,
-    **_nova("servers", MEMBER, "create_image", "rebuild", "resize", "confirm_resize", "revert_resize"),
+    **_nova("servers", MEMBER, "create_image", "resize", "confirm_resize"),
     **_nova("os-pause-server", MEMBER, "pause", "unpause"),
     **_nova("os-rescue", MEMBER),
     **_nova("os-unrescue", MEMBER),
     **_nova("os-admin-password", MEMBER),
     **_nova("os-shelve", MEMBER, "shelve", "unshelve"),
     **_nova("os-shelve", ADMIN, "shelve_offload", "unshelve_to_host"),
-    **_nova("os-deferred-delete", MEMBER, "force"),
+    **_nova("os-deferred-delete", DESTROYER, "force"),
     **_nova("os-admin-actions", ADMIN, "reset_state"),
     **_nova("os-migrate-server", "rule:project_manager_or_admin", "migrate"),
     **_nova("os-migrate-server", ADMIN, "migrate:host"),
@@ -132,8 +138,9 @@ NETWORK: Mapping[str, str] = {
 
 VOLUME: Mapping[str, str] = {
     **_each("volume:", READER, "get", "get_all", "get_snapshot", "get_all_snapshots"),
-    **_each("volume:", MEMBER, "create", "update", "delete", "extend", "update_volume_metadata"),
-    **_each("volume:", MEMBER, "create_snapshot", "update_snapshot", "delete_snapshot"),
+    **_each("volume:", MEMBER, "create", "update", "extend", "update_volume_metadata"),
+    **_each("volume:", MEMBER, "create_snapshot", "update_snapshot"),
+    **_each("volume:", DESTROYER, "delete", "delete_snapshot"),
     **_each("volume_extension:", MEMBER, "volume_image_metadata:set", "volume_image_metadata:remove"),
     "volume_extension:volume_actions:upload_image": MEMBER,
     **_each("volume_extension:", READER, "type_get_all", "quotas:show"),

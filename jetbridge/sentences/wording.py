@@ -148,6 +148,7 @@ _WAITS = {
 
 _REFUSALS = {
     "refused.policy": Words("Your role does not allow this", "ask_admin"),
+    "refused.owner": Words("It belongs to someone else. Only its owner or an administrator may do this"),
     "refused.other_project": Words("It belongs to another project, and only that project may do this. Ask its owner"),
     "refused.locked": Words("[An administrator has locked the server{by_admin:if}|The server is locked]"),
     "refused.state": Words(

@@ -45,6 +45,7 @@ def caller_of(context: RequestContext, server: Server) -> Caller:
         allowed(context, "jetbridge:servers:extend:beyond_max"),
         context.project,
         context.user,
+        allows_if_own=lambda rule: allowed(context, rule, server.project_id),
     )
 
 

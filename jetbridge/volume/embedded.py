@@ -14,7 +14,7 @@ from jetbridge.db import volumes as rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.errors import Conflict, Invalid, NotFound
+from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.local_volume import VOLUME_TYPE, VOLUME_TYPE_ID, LocalVolume
 from jetbridge.model.operation import Operation
@@ -183,10 +183,16 @@ class EmbeddedVolumes:
 
     def delete(self, context: RequestContext | None, volume_id: str) -> None:
         if self.find(volume_id) is not None:
-            self.remove(context or _service_context(), volume_id)
+            self.remove(context, volume_id)
 
     def remove(
-        self, context: RequestContext, key: str, *, snapshot: bool = False, cascade: bool = False, force: bool = False
+        self,
+        context: RequestContext | None,
+        key: str,
+        *,
+        snapshot: bool = False,
+        cascade: bool = False,
+        force: bool = False,
     ) -> None:
         """Start deleting a volume or snapshot. With ``cascade``, a volume's snapshots are deleted too.
 
@@ -195,6 +201,7 @@ class EmbeddedVolumes:
 
         def write(conn: Connection) -> Queued:
             volume = visible(conn, context, key, snapshot=snapshot)
+            _require_may_delete(context, volume)
             ignored = rows.orphaned_attachments(conn, id=key) if force else ()
             if attachments := [each for each in rows.attachments(conn, volume_id=key) if each not in ignored]:
                 server = attachments[0].server_uuid
@@ -209,7 +216,7 @@ class EmbeddedVolumes:
                 for queued in _delete(conn, context, each, lost=force and self._is_unavailable(conn, each))
             ]
 
-        self._announce(context, self.database.write(write))
+        self._announce(context or _service_context(), self.database.write(write))
 
     def _is_unavailable(self, conn: Connection, volume: LocalVolume) -> bool:
         up = services.live_hosts(conn, utcnow(), self.settings.service_down_time)
@@ -283,6 +290,16 @@ def visible(conn: Connection, context: RequestContext | None, key: str, *, snaps
     return found
 
 
+def _require_may_delete(context: RequestContext | None, volume: LocalVolume) -> None:
+    if context is None:
+        return
+    rule = "volume:delete_snapshot" if volume.snapshot_of else "volume:delete"
+    try:
+        require(context, rule, volume.project_id, volume.user_id)
+    except Forbidden as error:
+        raise Forbidden(f"{volume} is not yours to delete. {error.message}") from None
+
+
 def require_uploadable(conn: Connection, volume: LocalVolume) -> None:
     """Raises ``Invalid``. As in Cinder by default, no ``force`` permits the upload of an attached volume."""
     if attachments := rows.attachments(conn, volume_id=volume.id):
@@ -353,8 +370,10 @@ def _how_to_detach(conn: Connection, server_uuid: str, volume_id: str) -> str:
     return f"Run `openstack server remove volume {server_uuid} {volume_id}` first."
 
 
-def _delete(conn: Connection, context: RequestContext, volume: LocalVolume, *, lost: bool) -> Queued:
-    if volume.status != DELETING:
+def _delete(conn: Connection, context: RequestContext | None, volume: LocalVolume, *, lost: bool) -> Queued:
+    """Without a context, the service cleans up after a server, which has its own notice."""
+    _require_may_delete(context, volume)  # a cascade may reach a colleague's snapshot
+    if context and volume.status != DELETING:
         notices.deleted(conn, context, volume)
     if lost or volume.host is None:
         for each in operations.unfinished(conn, instance_uuid=volume.id):
@@ -372,7 +391,8 @@ def _delete(conn: Connection, context: RequestContext, volume: LocalVolume, *, l
                 f"{volume} is to be copied into a volume of these servers: {some(waiting)}. Wait until they are built,"
                 " or delete them."
             )
-    return _begin(conn, context, rows.save(conn, replace(volume, status=DELETING, fault=None)), "volume-delete")
+    deleting = rows.save(conn, replace(volume, status=DELETING, fault=None))
+    return _begin(conn, context or _service_context(), deleting, "volume-delete")
 
 
 def _begin(

@@ -6,17 +6,14 @@ from jetbridge.db import notices
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.model.causes import caused_by
-from jetbridge.model.context import ADMIN_ID, RequestContext
+from jetbridge.model.context import RequestContext
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.notice import Kind, Notice, event_of
 from jetbridge.sentences import Sentence
 
 
 def deleted(conn: Connection, caller: RequestContext, volume: LocalVolume) -> None:
-    if caller.user != ADMIN_ID:  # the service only cleans up after a server, which has its own notice
-        _add(
-            conn, caller, volume, Kind.VOLUME_DELETED, Sentence.of("volume.deleted", snapshot=bool(volume.snapshot_of))
-        )
+    _add(conn, caller, volume, Kind.VOLUME_DELETED, Sentence.of("volume.deleted", snapshot=bool(volume.snapshot_of)))
 
 
 def extended(conn: Connection, caller: RequestContext, volume: LocalVolume, size_gb: int) -> None:

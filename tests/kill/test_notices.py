@@ -17,7 +17,7 @@ from tests.system.teams import host_of, with_users
 REQUESTS = {
     "give-back": ("stopped", "ali", "POST", "/servers/{server}/action", {"os-stop": None}),
     "power-cycle": ("restarted", "ali", "POST", "/servers/{server}/action", {"reboot": {"type": "HARD"}}),
-    "mark-deleted": ("deleted", "ali", "DELETE", "/servers/{server}", None),
+    "mark-deleted": ("deleted", "admin", "DELETE", "/servers/{server}", None),
     "spawn": ("restarted", "admin", "POST", "/jetbridge/v1/hosts/{host}/drain", {}),
 }
 """By the step that is killed."""

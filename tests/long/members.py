@@ -286,7 +286,9 @@ class Members:
     def _check_way_out(self, user: str, server: Server, offered: list[str], is_stranded: bool) -> None:
         if self._properties.hurried or (server.locked and user != ADMIN):
             return
-        assert "delete" in offered, f"{user} cannot delete {server}"
+        may_destroy = user in (ADMIN, server.owner)
+        assert "delete" in offered or not may_destroy, f"{user} cannot delete {server}"
+        assert may_destroy or not {"delete", "force-delete", "rebuild", "revert"} & {*offered}, f"{user}, {server}"
         if server.vm_state in ("active", "rescued") and not (server.task_state or is_stranded):
             assert "stop" in offered, f"{user} cannot stop {server}"
 

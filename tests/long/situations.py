@@ -444,7 +444,8 @@ def others_take_what_a_member_has(scene: Scene) -> None:
     reservation = scene.reserve("ana", flavor="none")
     scene.notices.check()
     scene.request("ali", "DELETE", f"{RESERVATIONS}/{reservation['id']}")
-    for user, action in ((ADMIN, "stop"), ("ali", "start"), ("ana", "hard-reboot"), ("ali", "delete")):
+    assert scene.members.perform("ali", scene.now(server), "delete").status_code == 403
+    for user, action in ((ADMIN, "stop"), ("ali", "start"), ("ana", "hard-reboot"), (ADMIN, "delete")):
         scene.members.perform(user, scene.now(server), action).raise_for_status()
         scene.facts()
         scene.notices.check()

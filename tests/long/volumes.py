@@ -6,6 +6,7 @@ from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.long.cloud import INJECTED, USERS
 from tests.long.facts import Facts
 from tests.long.fleet import ADMIN, MEMBERS
+from tests.long.notices import NAMES
 from tests.system.volumes import new, volume_files
 
 VOLUMES = "/volume/v3/volumes"
@@ -38,6 +39,10 @@ class VolumeUser:
         rows = self._cloud.sql(f"SELECT id, project_id FROM volumes {condition} ORDER BY rowid")
         return rows[die % len(rows)] if rows else (None, None)
 
+    def _owner(self, volume):
+        [(user_id,)] = self._cloud.sql("SELECT user_id FROM volumes WHERE id = :id", id=volume) or [(None,)]
+        return NAMES.get(user_id, ADMIN)
+
     def _send(self, what, user, *request, **more):
         response = self._cloud.send(user, *request, **more)
         assert response.is_success or response.status_code in REFUSED or INJECTED.search(response.text), response.text
@@ -63,7 +68,7 @@ class VolumeUser:
             if servers := [each for each in servers if each.launched_at]:
                 body = {"volumeAttachment": {"volumeId": volume, "delete_on_termination": die % 3 == 0}}
                 path = f"/servers/{servers[die // 7 % len(servers)].uuid}/os-volume_attachments"
-                self._send(what, USERS[project], "POST", path, body)
+                self._send(what, self._owner(volume) if die % 3 == 0 else USERS[project], "POST", path, body)
         elif what == "detach":
             self._detach("WHERE volume_id = :id", id=volume)
         elif what == "extend":
@@ -76,7 +81,7 @@ class VolumeUser:
             self._send(what, USERS[project], "POST", f"{VOLUMES}/{volume}/action", body)
         elif what == "delete":
             marker = self._written.pop(volume, None)
-            if not self._delete(USERS[project], volume) and marker:
+            if not self._delete(self._owner(volume), volume) and marker:
                 self._written[volume] = marker
 
     def _delete(self, user, volume):

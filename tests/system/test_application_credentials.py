@@ -257,3 +257,16 @@ def test_a_restore_revives_no_ended_credential_and_keeps_the_others(tmp_path, ca
         (cloud.state / "jetbridge.sqlite3").write_bytes(migrated())
         assert run(["restore", *archive, "--yes"]) == 0
         assert "application credentials work again" in capsys.readouterr().out
+
+
+def test_a_credential_deletes_its_users_server_but_not_a_colleagues(teams):
+    flavor = teams.cloud.flavor("deletable", {})
+    own, colleagues = (teams.boot(flavor, user)["id"] for user in ("ana", "ali"))
+    program = Program(teams.cloud, "ana", "secret", name="cleaner")
+    assert program.send("DELETE", f"/compute/v2.1/servers/{colleagues}").status_code == 403
+    offered = program.send("GET", f"/jetbridge/v1/servers/{colleagues}/allowed-actions").json()
+    assert ("stop" in offered["actions"], offered["sentences"]["delete"]["code"]) == (True, "refused.owner")
+    assert program.send("DELETE", f"/compute/v2.1/servers/{own}").status_code == 204
+    teams.cloud.wait_gone(own)
+    program.delete()
+    teams.delete_all()

@@ -78,7 +78,7 @@ def place(site):
     [
         ("ana", ["stop"]),
         ("ali", ["stop"]),
-        ("ali", ["delete"]),
+        ("ana", ["delete"]),
         ("ana", ["rekey", "--reboot", "--set-password"]),
         ("admin", ["deadline", "--limit", "1h"]),
     ],

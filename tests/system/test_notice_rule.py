@@ -75,24 +75,25 @@ def test_the_owner_learns_each_thing_that_a_colleague_does(site):
     server = site.run(site.flavor(gpus(1)), name="train")
     site.do("ali", server, "createImage", {"name": "harmless"})
     site.do("ali", server, "reboot", {"type": "HARD"})
-    site.do("ali", server, "rebuild", {"imageRef": site.image})
+    site.do("admin", server, "rebuild", {"imageRef": site.image})
     for action in ("lock", "unlock", "os-stop", "jetbridge:release", "os-start"):
         site.do("ali", server, action)
     site.ok("PUT", f"/servers/{server}", {"server": {"name": "mine"}}, "ali")
-    site.ok("DELETE", f"/servers/{server}", user="ali")
+    site.ok("DELETE", f"/servers/{server}")
     site.cloud.wait_gone(server)
     assert site.told() == [
         "ali rebooted the server",
-        "ali replaced the server's root disk with an image",
+        "An administrator replaced the server's root disk with an image",
         "ali locked the server",
         "ali unlocked the server",
         "ali stopped the server",
         "ali started the server",
         "ali renamed the server to mine",
-        "ali deleted the server",
+        "An administrator deleted the server",
     ]
     assert [each["title"] for each in site.notices(current=True)] == ["Server mine was deleted"]
-    assert site.told("ali") == site.told("bo", project=True) == []
+    assert site.told("ali") == ["An administrator deleted the server"], "it was the turn that ali had started"
+    assert site.told("bo", project=True) == []
 
 
 def test_the_list_says_once_who_stopped_a_server(site, capsys):
@@ -380,5 +381,5 @@ def test_the_owner_of_a_volume_learns_who_enlarged_and_deleted_it(site):
     site.ok("POST", f"{volumes}/{volume}/action", {"os-extend": {"new_size": 2}}, "ali")
     site.rest()
     assert site.told(current=True) == ["ali enlarged the volume data to 2 GiB"]
-    site.ok("DELETE", f"{volumes}/{volume}", user="ali")
-    assert site.told(current=True) == ["ali deleted the volume data"]
+    site.ok("DELETE", f"{volumes}/{volume}")
+    assert site.told(current=True) == ["An administrator deleted the volume data"]

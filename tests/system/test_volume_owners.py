@@ -30,7 +30,7 @@ def test_lists_and_a_delete_name_the_owners(tmp_path, capsys, monkeypatch):
         site.capsys, site.monkeypatch = capsys, monkeypatch
         results = create(site, "ali", "results")
         create(site, "bo", "corpus")
-        mappings = [new("blank"), results.mapping(delete_on_termination=True)]
+        mappings = [new("blank"), results.mapping()]
         site.boot(site.flavors["gpu.GPU"], "ana", name="train", block_device_mapping_v2=mappings)
         site.ok("DELETE", "/jetbridge/v1/users/bo")
 
@@ -42,3 +42,16 @@ def test_lists_and_a_delete_name_the_owners(tmp_path, capsys, monkeypatch):
 
         question = site.type("delete", "train", answers="n\n", code=1).err
         assert (question.count("belongs to"), "The volume results belongs to ali." in question) == (1, True)
+
+
+def test_a_cascade_spares_a_colleagues_snapshot(tmp_path):
+    with running(tmp_path, ONE_MACHINE, with_users(tmp_path)) as cloud:
+        site, api = Site(cloud), f"{cloud.url}/volume/v3"
+        volume = create(site, "ana", "data")
+        snapshot = site.ok("POST", f"{api}/snapshots", {"snapshot": {"volume_id": volume.id}}, "ali")["snapshot"]["id"]
+        refused = site.send("DELETE", f"{api}/volumes/{volume.id}?cascade=true", user="ana")
+        assert (refused.status_code, f"{snapshot} is not yours to delete" in refused.text) == (403, True)
+        may_delete = {
+            each["id"]: each["may_delete"] for each in site.ok("GET", "/jetbridge/v1/volumes", user="ana")["volumes"]
+        }
+        assert may_delete == {volume.id: True, snapshot: False}

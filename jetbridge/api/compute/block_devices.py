@@ -21,7 +21,7 @@ from jetbridge.api.compute.server_requests import BlockDevice as BlockDeviceMapp
 from jetbridge.api.compute.server_requests import NewServer
 from jetbridge.db import compute_nodes
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Invalid, NotFound
+from jetbridge.errors import Forbidden, Invalid, NotFound
 from jetbridge.extra_specs.buses import cd_bus, volume_bus
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.settings import GuestSettings
@@ -30,6 +30,7 @@ from jetbridge.model.cds import Cds, for_installation
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image
 from jetbridge.model.volume import NewVolume, Volume, VolumeStatus, image_metadata, require_fit
+from jetbridge.policy.engine import allowed
 from jetbridge.volume.slots import data_device
 
 _FIELD = "Invalid block_device_mapping_v2"
@@ -164,12 +165,7 @@ def _resolve(call: Call, mapping: BlockDeviceMapping) -> RequestedVolume:
     uuid, volumes = str(mapping.uuid), call.services.volumes
     new = NewVolume("", mapping.volume_size or 0, volume_type=mapping.volume_type)
     if mapping.source_type == "volume":
-        volume = attachable(volumes.get(call.context, uuid))
-        if mapping.boots and not volume.bootable:
-            raise Invalid(f"{_FIELD}: volume {uuid} is not bootable. If it is, run `openstack volume set --bootable`.")
-        if mapping.volume_size not in (None, volume.size_gb):
-            raise Invalid(f"{_FIELD}: volume_size={mapping.volume_size}, but volume {uuid} has {volume.size_gb} GiB.")
-        return RequestedVolume(mapping, None, volume.host, volume.image_metadata, volume.has_new_efi_loader)
+        return _existing(call, mapping, attachable(volumes.get(call.context, uuid)))
     if mapping.source_type == "snapshot":
         snapshot = volumes.snapshot(call.context, uuid)
         if snapshot.status != VolumeStatus.AVAILABLE:
@@ -186,6 +182,16 @@ def _resolve(call: Call, mapping: BlockDeviceMapping) -> RequestedVolume:
     return RequestedVolume(mapping, new, None, new.image_metadata, new.has_new_efi_loader)
 
 
+def _existing(call: Call, mapping: BlockDeviceMapping, volume: Volume) -> RequestedVolume:
+    if mapping.delete_on_termination:
+        require_may_delete(call, volume)
+    if mapping.boots and not volume.bootable:
+        raise Invalid(f"{_FIELD}: volume {volume.id} is not bootable. If it is, run `openstack volume set --bootable`.")
+    if mapping.volume_size not in (None, volume.size_gb):
+        raise Invalid(f"{_FIELD}: volume_size={mapping.volume_size}, but volume {volume.id} has {volume.size_gb} GiB.")
+    return RequestedVolume(mapping, None, volume.host, volume.image_metadata, volume.has_new_efi_loader)
+
+
 def attachable(volume: Volume) -> Volume:
     """Return the volume. Raises ``Invalid`` unless a server can take it now."""
     for feature in ("multiattach", "encrypted"):
@@ -194,6 +200,15 @@ def attachable(volume: Volume) -> Volume:
     if volume.status != VolumeStatus.AVAILABLE:
         raise Invalid(f"Invalid volume: the status of volume {volume.id} is {volume.status}. It must be available.")
     return volume
+
+
+def require_may_delete(call: Call, volume: Volume) -> None:
+    """Raise ``Forbidden`` unless the caller may have the volume deleted with a server."""
+    if volume.user_id != call.context.user and not allowed(call.context, "volume:delete", user=volume.user_id):
+        raise Forbidden(
+            f"Volume {volume.id} is someone else's, so only its owner or an administrator may set"
+            " delete_on_termination. Leave that out."
+        )
 
 
 def new_devices(

@@ -12,7 +12,7 @@ from jetbridge import limits
 from jetbridge.api import fields
 from jetbridge.api.agents import SOURCE, call_agent, run_and_wait
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute.block_devices import attachable, boot_device, node_of
+from jetbridge.api.compute.block_devices import attachable, boot_device, node_of, require_may_delete
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
@@ -101,6 +101,8 @@ def attach(server_id: str, body: AttachVolume, call: ComputeCall) -> dict[str, A
     check_request("volume-attachment", attachment.model_fields_set, call.version)
     find(call, server_id)  # an unknown server is reported before an unknown volume
     volume = attachable(call.services.volumes.get(call.context, attachment.volumeId))
+    if attachment.delete_on_termination:
+        require_may_delete(call, volume)
     uuid = call.services.new_id()
 
     def write(conn: Connection) -> tuple[Server, BlockDevice, Operation]:
@@ -130,6 +132,9 @@ def update(server_id: str, volume_id: str, body: UpdateAttachment, call: Compute
     """Set whether the volume is deleted with the server."""
     attachment = body.volumeAttachment
     check_request("volume-attachment-update", attachment.model_fields_set, call.version)
+    if attachment.delete_on_termination:
+        _device(find(call, server_id), volume_id)  # a volume that is not attached is reported as such
+        require_may_delete(call, call.services.volumes.get(call.context, volume_id))
 
     def write(conn: Connection) -> None:
         server, *_ = admit(call, conn, server_id, "edit")

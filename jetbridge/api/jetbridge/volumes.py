@@ -14,6 +14,7 @@ from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import servers, volume_lists, volumes
 from jetbridge.errors import Conflict
 from jetbridge.model.local_volume import LocalVolume
+from jetbridge.policy.engine import allowed
 from jetbridge.views.volumes import VolumeList, VolumeView
 
 router = APIRouter(prefix=PREFIX)
@@ -42,6 +43,7 @@ def index(call: ComputeCall, names: NamesOf, server: Uuid | None = None) -> Volu
 
     def view(volume: LocalVolume) -> VolumeView:
         holder = holders.get(server_ids.get(volume.id, ""))
+        delete_rule = "volume:delete_snapshot" if volume.snapshot_of else "volume:delete"
         return {
             "id": volume.id,
             "name": volume.name,
@@ -55,6 +57,7 @@ def index(call: ComputeCall, names: NamesOf, server: Uuid | None = None) -> Volu
             "project": names.projects.get(volume.project_id, volume.project_id),
             "project_id": volume.project_id,
             "is_own": (volume.user_id, volume.project_id) == (context.user, context.project),
+            "may_delete": allowed(context, delete_rule, volume.project_id, volume.user_id),
         }
 
     return {"volumes": sorted(map(view, found), key=lambda each: (each["project"], each["name"] or "", each["id"]))}

@@ -18,6 +18,9 @@ USERS = {
     "admin": ("ops", "admin"),
 }
 CALLERS = ("anonymous", *USERS)
+COLLEAGUE = "colleague"
+"""Another member of the owner's project. Only rows that give ``colleague`` a status are tried as this user."""
+USERS[COLLEAGUE] = USERS["owner"]
 
 OK = "ok"
 # The expected status for each of CALLERS, in order.
@@ -45,6 +48,7 @@ class Row:
     ok: int | None = None
     headers: dict | None = None
     shows_hosts: bool = False
+    colleague: int | str | None = None
 
 
 def gets(expected, prefix, *paths, **more):

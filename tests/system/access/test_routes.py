@@ -1,4 +1,7 @@
-"""Every route, as anonymous, a reader, another project's member, the owner and an administrator."""
+"""Every route, as anonymous, a reader, another project's member, the owner and an administrator.
+
+Those that destroy data are also tried as the owner's colleague.
+"""
 
 import pytest
 from fastapi.routing import iter_route_contexts
@@ -6,13 +9,16 @@ from starlette.routing import compile_path
 
 from jetbridge.api.compute.server_actions import ACTIONS
 from tests.system.access.conftest import ROWS
-from tests.system.access.table import CALLERS, HOST, OK, PRIVATE
+from tests.system.access.table import CALLERS, COLLEAGUE, HOST, OK, PRIVATE
 
 
 @pytest.mark.parametrize("row", ROWS, ids=lambda row: row.request)
 def test_each_caller_gets_the_expected_status(world, row):
     reads = row.request.startswith(("GET", "HEAD"))
-    for caller, expected in zip(CALLERS, row.expected, strict=True):
+    callers = list(zip(CALLERS, row.expected, strict=True))
+    if row.colleague:
+        callers.insert(0, (COLLEAGUE, row.colleague))
+    for caller, expected in callers:
         response = world.send(caller, row.request, row.body, row.version, row.headers)
         if response.is_success and not reads:
             world.reset()

@@ -5,7 +5,9 @@ from dataclasses import replace
 import pytest
 
 from jetbridge.errors import InvalidConfiguration
-from jetbridge.policy.engine import read_policy_file
+from jetbridge.model.context import RequestContext
+from jetbridge.policy.engine import policy_source, read_policy_file
+from jetbridge.policy.rules import WITH_KEYSTONE
 from tests.unit.api.app import PasswordFile
 from tests.unit.api.clouds import open_cloud
 
@@ -59,3 +61,16 @@ def test_a_rule_that_is_never_checked_is_named(tmp_path, caplog):
     (tmp_path / "policy.yaml").write_text('"os_compute_api:server:create": "!"')
     read_policy_file(tmp_path / "policy.yaml")
     assert "did you mean os_compute_api:servers:create?" in caplog.text
+
+
+@pytest.mark.parametrize("rule", ["os_compute_api:servers:delete", "os_compute_api:servers:rebuild", "volume:delete"])
+def test_a_colleague_destroys_only_with_keystone_or_by_the_operators_rule(tmp_path, rule):
+    def may(policy, user):
+        return policy().allows(RequestContext(user, "lab", frozenset({"member"}), "req"), rule, "lab", "ann")
+
+    (tmp_path / "open.yaml").write_text('"may_destroy": "rule:project_member_or_admin"')
+    (tmp_path / "empty.yaml").write_text("")
+    assert (may(policy_source(None, {}), "ann"), may(policy_source(None, {}), "bob")) == (True, False)
+    assert may(policy_source(None, WITH_KEYSTONE), "bob")
+    assert may(policy_source(str(tmp_path / "empty.yaml"), WITH_KEYSTONE), "bob")
+    assert may(policy_source(str(tmp_path / "open.yaml"), {}), "bob")

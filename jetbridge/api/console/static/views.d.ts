@@ -2571,4 +2571,5 @@ type VolumeView = {
   project: string;
   project_id: string;
   is_own: boolean;
+  may_delete: boolean;
 };

@@ -349,7 +349,7 @@ const ACTIONS = {
   unlock: {
     label: "Unlock",
     prominent: true,
-    effect: "The project's members can then change and delete the server again.",
+    effect: "The project's members can then change the server again, and its owner can delete it.",
     run: post("unlock"),
   },
   "force-delete": {

@@ -180,7 +180,7 @@ function volumeActions(volume, servers, owned) {
       ),
     !volume.attachments.length &&
       !isChanging(volume) &&
-      can("volume:delete") &&
+      owned?.may_delete &&
       deleteButton(name, owned, "The volume and its data are deleted permanently.", path),
   );
 }
@@ -201,7 +201,7 @@ function snapshotActions(snapshot, owned) {
         "Create",
       ),
     !isChanging(snapshot) &&
-      can("volume:delete_snapshot") &&
+      owned?.may_delete &&
       deleteButton(name, owned, "The snapshot is deleted permanently.", url(SNAPSHOTS, snapshot.id)),
   );
 }

@@ -1,0 +1,32 @@
+"""Expected access to the requests that destroy a server's or a volume's data. ``table.py`` explains the rows."""
+
+from tests.system.access.rows.block_storage import V
+from tests.system.access.rows.servers import ATTACHMENT, NEW, S
+from tests.system.access.table import ADMIN, OK, WRITE, C, Row, action
+
+SPARE = {"volumeId": "<spare_volume>", "delete_on_termination": True}
+MAPPING = {"source_type": "volume", "uuid": "<spare_volume>", "delete_on_termination": True}
+ATTACHED = {"volumeId": "<attached_volume>"}
+
+ROWS = [
+    Row(f"DELETE {S}", WRITE, colleague=403),
+    action("forceDelete", WRITE, colleague=403),
+    action("rebuild", WRITE, {"imageRef": "<image>"}, colleague=403),
+    action("revertResize", WRITE, ok=409, colleague=403),
+    action("evacuate", ADMIN, {}, ok=400, colleague=403),
+    Row(f"DELETE {V}/volumes/<local_volume>", WRITE, colleague=403),
+    Row(f"DELETE {V}/volumes/<local_volume>?cascade=true", WRITE, colleague=403),
+    Row(f"DELETE {V}/volumes/<local_volume>?force=true", ADMIN, colleague=403),
+    Row(f"DELETE {V}/snapshots/<volume_snapshot>", WRITE, colleague=403),
+    Row(f"POST {S}/os-volume_attachments", WRITE, {"volumeAttachment": SPARE}, colleague=403),
+    Row(f"PUT {ATTACHMENT}", WRITE, {"volumeAttachment": {**ATTACHED, "delete_on_termination": True}}, colleague=403),
+    Row(
+        f"POST {C}/servers",
+        (401, 403, 400, OK, OK),
+        {"server": {**NEW, "block_device_mapping_v2": [MAPPING]}},
+        colleague=403,
+    ),
+    # These lose no data.
+    Row(f"PUT {ATTACHMENT}", WRITE, {"volumeAttachment": {**ATTACHED, "delete_on_termination": False}}, colleague=OK),
+    action("os-stop", WRITE, colleague=OK),
+]
