@@ -6,6 +6,7 @@ import gc
 import io
 import os
 import sys
+from contextvars import copy_context
 from functools import cache
 from typing import Annotated, Any
 
@@ -15,6 +16,7 @@ from typer.core import TyperGroup
 from jetbridge.cli import slips
 from jetbridge.cli.commands import HELP_OPTIONS, LazyCommands
 from jetbridge.cli.overview import print_overview
+from jetbridge.cli.shared import versions
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
 
 INTERRUPTED = 130
@@ -102,6 +104,10 @@ def _command() -> Any:
 
 def run(arguments: list[str]) -> int:
     """Run the command line and return the exit code."""
+    return copy_context().run(_run, arguments)  # the next command must not see this one's client
+
+
+def _run(arguments: list[str]) -> int:
     for argument in arguments:
         if not _is_text(argument):
             return _fail(f"{argument!a} on the command line is not UTF-8: write it as text", USAGE)
@@ -160,6 +166,8 @@ def _other_error(error: Exception) -> int:
 
 def _fail(message: str, code: int) -> int:
     print(f"error: {message}", file=sys.stderr)
+    if mismatch := versions.mismatch():
+        print(f"note: {mismatch}", file=sys.stderr)
     return code
 
 

@@ -70,6 +70,8 @@ class Session:
     """``base`` is a guess from the cloud's auth_url. If it is wrong, the catalog has the address."""
     on_outage: OnOutage | None = None
     """If this is set, every GET outlasts an outage, unless the service has never answered."""
+    service_version: str | None = field(default=None, init=False)
+    """As of the service's latest response. It is empty if the service is too old to name it."""
     _has_answered: bool = field(default=False, init=False)
     _keystone_url: str | None = field(default=None, init=False)
     _thread: _ThreadState = field(default_factory=_ThreadState, init=False, repr=False, compare=False)
@@ -196,6 +198,8 @@ class Session:
         if can_repeat and self._log_in_after(response):
             response = request()
         self._thread.request_id = response.headers.get("x-openstack-request-id", "")
+        if self._thread.request_id:
+            self.service_version = response.headers.get("jetbridge-version", "")
         if self._thread.request_id or response.status_code in _BUSY_STATUSES:
             self._has_answered = True
         return self._parse_response(response)

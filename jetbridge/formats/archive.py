@@ -299,11 +299,7 @@ def _header(name: str, size: int) -> bytes:
 
 
 def _encoded(manifest: Manifest) -> bytes:
-    # Earlier releases refuse a field that they do not know.
-    unset = {
-        n: {"volume": {"disk_bus"}} for n, each in enumerate(manifest.files) if each.volume and not each.volume.disk_bus
-    }
-    return manifest.model_dump_json(indent=1, exclude={"files": unset}).encode() + b"\n"
+    return manifest.model_dump_json(indent=1).encode() + b"\n"
 
 
 def _checksums(digests: Iterable[tuple[str, xxhash.xxh3_128]]) -> bytes:

@@ -45,12 +45,12 @@ def publish(
 
 
 def _refuse_to_drop_scripts(earlier: list[Image]) -> None:
-    """The command checks this before it begins, unless it is from a release without scripts."""
+    """The command checks this before it begins, but another image can be published meanwhile."""
     for image in earlier:
         if (record := Prepared.of(image.properties)) and record.script:
             raise Conflict(
                 f"The image {image.name} has the script {record.script}, which the new one lacks. Run `jetbridge image"
-                " prepare` of the service's release with --script, --research or --no-script."
+                " prepare` with --script, --research or --no-script."
             )
 
 

@@ -92,8 +92,8 @@ def choose_image(images: Sequence[LaunchImage], flavor: LaunchFlavor | None = No
     """
     offered = [each for each in images if not each["iso"]]
     systems = [each for each in offered if not each["builtin"]]
-    prepared = [each for each in systems if each.get("prepared")]
-    suitable = [each for each in prepared if flavor and each["id"] in flavor.get("prepared_images", ())]
+    prepared = [each for each in systems if each["prepared"]]
+    suitable = [each for each in prepared if flavor and each["id"] in flavor["prepared_images"]]
     bases = _tagged(offered) or [each for each in systems if not each["snapshot"]]
     newest_copies = {each["prepared"]["base"]: each for each in reversed(suitable) if each["prepared"]}
     copies = [newest_copies[each["id"]] for each in bases if each["id"] in newest_copies]
@@ -109,7 +109,7 @@ def _tagged(images: Sequence[LaunchImage]) -> list[LaunchImage]:
     """The tag of a prepared image counts for its base, which serves the GPUs that it does not suit."""
     by_id, tagged = {each["id"]: each for each in images}, {}
     for image in (each for each in images if DEFAULT_TAG in each["tags"]):
-        prepared = image.get("prepared")
+        prepared = image["prepared"]
         meant = by_id.get(prepared["base"], image) if prepared else image
         tagged[meant["id"]] = meant
     return list(tagged.values())

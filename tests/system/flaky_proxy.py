@@ -12,7 +12,7 @@ _BUSY = b'{"serviceUnavailable": {"code": 503, "message": "The database is busy.
 class Proxy(http.server.ThreadingHTTPServer):
     """``fault(method, path)`` returns "503", "drop" or None. ``after(method, path)`` runs before a response is passed on.
 
-    ``rewrite(path, content)`` returns the response's body.
+    ``rewrite(path, content)`` returns the response's body. ``headers`` replace its own, and None removes one.
     """
 
     def __init__(self, target):
@@ -20,6 +20,7 @@ class Proxy(http.server.ThreadingHTTPServer):
         self.target = urlsplit(target).netloc
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.fault = self.after = lambda method, path: None
+        self.headers = {}
         self.rewrite = lambda path, content: content
 
 
@@ -39,6 +40,10 @@ class _Handler(http.server.BaseHTTPRequestHandler):
                 content = self.server.rewrite(self.path, reply.read())
                 if "Content-Length" in reply.headers:
                     reply.headers.replace_header("Content-Length", str(len(content)))
+                for name, value in self.server.headers.items():
+                    del reply.headers[name]
+                    if value is not None:
+                        reply.headers[name] = value
                 self.server.after(self.command, self.path)
                 self.answer(reply.status, reply.getheaders(), content)
 

@@ -102,7 +102,7 @@ def test_a_damaged_tree_of_a_deleted_server_blocks_nothing_else(nightly):
 
     output = nightly("restore", "other")
     assert "these backups are damaged: server deleted of" in output
-    assert "is ACTIVE" in output
+    assert "is running" in output
     assert not any(nightly.night(code=1).values())
     assert "cannot be repaired: server deleted of" in nightly("repair", "--yes")
     assert nightly.snapshots(deleted) == []

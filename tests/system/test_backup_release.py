@@ -12,7 +12,7 @@ from tests.system.transfers import lose_files
 pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
-def test_its_schedule_and_repository_keep_working_and_it_can_read_new_backups(nightly, tmp_path_factory):
+def test_its_schedule_and_repository_keep_working(nightly, tmp_path_factory):
     release, guest = unpack("2b609669", tmp_path_factory.mktemp("release")), nightly.boot("vm")
 
     def earlier(*words):
@@ -32,4 +32,3 @@ def test_its_schedule_and_repository_keep_working_and_it_can_read_new_backups(ni
     assert not any(nightly.night().values())
     assert nightly.repository.restorable()[:2] == old
     assert nightly.restored(guest, "--snapshot", old[0].id) == "vm"
-    assert nightly.snapshots(guest)[-1].id[:8] in earlier("list", "vm")

@@ -152,7 +152,7 @@ def test_an_import_is_refused_before_the_upload_if_it_cannot_succeed(cloud, team
     teams.limit(instances=0)
     assert "quota exceeded" in run("import", "vm.tar", user="ana", code=1)
     teams.limit(instances=-1)
-    assert "is ACTIVE" in run("import", "vm.tar", "--name", "second", user="ana")
+    assert "is running" in run("import", "vm.tar", "--name", "second", user="ana")
     assert "does not fit now" in run("import", "vm.tar", user="ana", code=1)
 
 

@@ -130,7 +130,7 @@ def test_a_guest_that_the_restore_forgot_keeps_its_image_and_becomes_a_server_ag
     [disk] = unused_disks(cloud)
     assert f"jetbridge disks recover {disk['id']}" in audit(cloud)
     done = command(cloud, "disks", "recover", disk["id"])
-    assert (done.returncode, done.stdout) == (0, f"server train has disk {disk['id']} and is ACTIVE\n"), done.stderr
+    assert (done.returncode, done.stdout) == (0, f"server train has disk {disk['id']} and is running\n"), done.stderr
     assert (guest.read(), len(guest.devices), unused_disks(cloud)) == ("newest", 2, [])
     assert cloud.sql("SELECT address FROM virtual_interfaces") == addresses
     check_agreement(cloud)

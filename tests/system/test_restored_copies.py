@@ -38,7 +38,7 @@ def test_while_all_gpus_are_busy_the_command_restores_the_data_and_says_how_to_r
     nightly("run", "vm")
     output = " ".join(nightly("restore", "vm", "--name", "copy").split())
     [(uuid,)] = cloud.sql("SELECT uuid FROM instances WHERE display_name = 'copy'")
-    assert "is SHUTOFF" in output
+    assert "is stopped" in output
     assert "It has its data, but cannot start now" in output
     assert f"jetbridge start --without-gpus {uuid}" in output
     told = " ".join(nightly.client("notices", user="ana").split())

@@ -294,11 +294,11 @@ def test_start_advises_ssh_only_within_the_project(site, enter):
         assert (code, "jetbridge ssh" in text) == (0, user != "admin"), text
 
 
-def test_tables_show_owners_on_a_terminal_and_keep_their_columns_in_a_pipe(site, enter, monkeypatch):
+def test_tables_end_with_owners_on_a_terminal_and_in_a_pipe(site, enter, monkeypatch):
     monkeypatch.setenv("COLUMNS", "250")
     assert enter("deadline {} --limit 2d --yes", "holder")[0] == 0
     for command in ("deadline", "devices", "hosts drain {} --dry-run"):
         host = site.view("holder", "admin")["host"]
-        assert re.search(r"(?s)OWNER.* bo ", enter(command, host)[1]), command
-        assert "OWNER" not in enter(command, host, piped=True)[1], command
+        for piped in (False, True):
+            assert re.search(r"(?s)OWNER\S*\n.* bo\n", enter(command, host, piped=piped)[1]), command
     assert "owner: ana" in enter("explain {}", "train", "ali")[1]

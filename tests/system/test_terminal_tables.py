@@ -64,7 +64,7 @@ def test_each_table_fits_with_whole_words_and_names(site):
         assert [name for name in (HOLDER, WAITER) if name in wide and name not in narrow] == []
 
 
-def test_a_terminal_has_the_states_of_list_and_a_pipe_those_of_the_api(site, capsys):
+def test_every_table_has_the_states_of_list_also_in_a_pipe(site, capsys):
     for command in ("list", "servers"):
         screen = typed(site, command, 400)
         assert re.search(
@@ -72,10 +72,12 @@ def test_a_terminal_has_the_states_of_list_and_a_pipe_those_of_the_api(site, cap
         )
     assert "): running" in typed(site, f"explain {HOLDER}", 400)
     assert site.command_line("servers", user="ana") == 0
-    assert re.search(rf"{HOLDER} +active ", capsys.readouterr().out)
+    piped = capsys.readouterr().out
+    assert re.search(rf"{HOLDER} +running ", piped)
+    assert re.search(rf"{WAITER} +waiting( \(\w+\))? +- ", piped)
 
 
-def test_a_waiting_requests_time_reads_as_a_start_on_a_terminal_only(site, capsys):
+def test_a_waiting_requests_time_reads_as_a_start_also_in_a_pipe(site, capsys):
     site.cloud.until(lambda: re.search(r"waiting \(1\) .* starts \d", typed(site, "who", 400)), "a start is expected")
     assert site.command_line("who", user="ana") == 0
-    assert "starts" not in capsys.readouterr().out
+    assert re.search(r"starts \d{4}-\d\d-\d\dT", capsys.readouterr().out)

@@ -7,10 +7,7 @@ commands stop and start its ``jetbridge up`` process.
 from __future__ import annotations
 
 import os
-import shlex
 import signal
-import subprocess
-import sys
 from collections.abc import Callable
 from pathlib import Path
 
@@ -32,9 +29,9 @@ config:
 
 
 class Machine:
-    """``run`` is root's shell on the machine. With ``release``, the machine has the package in that folder."""
+    """``run`` is root's shell on the machine."""
 
-    def __init__(self, root: Path, fleet: str = FLEET, release: Path | None = None) -> None:
+    def __init__(self, root: Path, fleet: str = FLEET) -> None:
         self._root, self._port = root, free_port()
         self._config, self._state = root / "etc/jetbridge", root / "var/lib/jetbridge"
         self._mapped = {
@@ -54,12 +51,9 @@ class Machine:
         }
         (root / "fleet.yaml").write_text(fleet)
         self._shell = Shell(root, self._environment)
-        self._service: ForkedService | subprocess.Popen[str] | None = None
+        self._service: ForkedService | None = None
         self._agents: list[ForkedService] = []
         self._laptops: list[Shell] = []
-        self._released = release and ["env", f"PYTHONPATH={release}", sys.executable, "-m", "jetbridge.cli.main"]
-        if self._released:
-            self._shell.run(f'jetbridge() {{ {shlex.join(self._released)} "$@"; }}')
 
     def run(self, command: str) -> str:
         actions = {"systemctl start jetbridge": self._start, "systemctl stop jetbridge": self._stop}
@@ -111,18 +105,7 @@ class Machine:
     def _start(self) -> None:
         options = ["--fleet=fleet.yaml", f"--state-dir={self._state}", f"--port={self._port}"]
         errors = self._root / "up.stderr"
-        if self._released:
-            with errors.open("w") as stderr:
-                self._service = subprocess.Popen(
-                    [*self._released, "up", *options],
-                    env=self._environment,
-                    cwd=self._root,
-                    stdout=subprocess.PIPE,
-                    stderr=stderr,
-                    text=True,
-                )
-        else:
-            self._service = ForkedService(["up", *options], self._environment, self._root, errors)
+        self._service = ForkedService(["up", *options], self._environment, self._root, errors)
         assert any(line.startswith("ready ") for line in self._service.stdout), errors.read_text()
 
     def _stop(self) -> None:

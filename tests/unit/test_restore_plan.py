@@ -145,14 +145,3 @@ def test_an_interrupted_restore_of_a_server_that_boots_from_a_volume_is_repeated
     assert (result.items, left_behind(result)) == ([], {"a": "a@1"})
     result = planned([saved("a", 0, "v")], records)
     assert (result.items, result.remarks) == ([], [])
-
-
-def test_the_inventory_of_an_earlier_service_is_read_without_its_records():
-    missing = [
-        {"id": "i", "kind": "image", "name": "debian"},
-        {"id": "v", "kind": "volume", "name": None, "server_id": "a"},
-    ]
-    inventory = Inventory.of({"missing": missing, "unknown_hosts": {"gpu1": "It is down"}, "known": ["a", "v"]})
-    assert inventory.missing_images == {"i": "debian"}
-    assert [each["id"] for each in inventory.missing] == ["i", "v"]
-    assert inventory.unknown_hosts == {"gpu1": "It is down"}

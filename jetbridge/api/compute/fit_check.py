@@ -75,13 +75,10 @@ class Misfit:
             sentence = sentence.with_fields(
                 remedy="queue",
                 wait=format_duration(self.advice.max_wait_seconds),
-                shelved=self._unshelves,
                 without_gpus=self.action.without_gpus,
             )
         if self._command_with_duration():
-            sentence = sentence.with_fields(
-                remedy="job_for" if self.action.runs_job else "start_for", shelved=self._unshelves
-            )
+            sentence = sentence.with_fields(remedy="job_for" if self.action.runs_job else "start_for")
         if sentence.family == "busy" and self.advice.holder:
             sentence = sentence.with_fields(remedy="free_own", holder=self.advice.holder, owner=self.advice.owner)
         return sentence
@@ -97,7 +94,7 @@ class Misfit:
             return None
         if self.action.runs_job:
             return f"submit the job with `--for {duration}`"
-        return f"`{remedies.command('start_for', self.server.uuid, duration=duration, shelved=self._unshelves)}`"
+        return f"`{remedies.command('start_for', self.server.uuid, duration=duration)}`"
 
     def _commands_to_move(self) -> str:
         uuid = self.server.uuid
@@ -174,7 +171,5 @@ def _how_to_wait(server: Server, action: Action, spec: RequestSpec) -> str | Non
     starts = action.workflow.transition is states.START and server.vm_state in states.START.vm_states
     if not (unshelves or starts):
         return None
-    command = remedies.command(
-        "queue", server.uuid, wait="{duration}", shelved=unshelves, without_gpus=action.without_gpus
-    )
+    command = remedies.command("queue", server.uuid, wait="{duration}", without_gpus=action.without_gpus)
     return f"run `{command}`"

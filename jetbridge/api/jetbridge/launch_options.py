@@ -117,7 +117,7 @@ def _image_view(image: Image, prepared: Prepared | None) -> LaunchImage:
         "tags": list(image.tags),
         "builtin": image.id == TINY_ID,
         "iso": image.disk_format == "iso",
-        # An earlier client, which knows no prepared images, passes over a snapshot and takes its base.
+        # The default image is chosen among those that are no snapshots, and then replaced by its prepared copy.
         "snapshot": is_copy_of_a_disk(image.properties) or Prepared.of(image.properties) is not None,
         "prepared": prepared.view() if prepared else None,
     }

@@ -12,7 +12,7 @@ from starlette.exceptions import HTTPException
 from starlette.requests import ClientDisconnect
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from jetbridge import limits
+from jetbridge import __version__, limits
 from jetbridge.api.errors import from_error
 from jetbridge.api.faults import fault
 from jetbridge.api.microversions import COMPUTE_HEADER, MINIMUM, SERVICE_HEADER, Version, negotiate
@@ -154,13 +154,14 @@ class _Exchange:
         await self.send(message)
 
     def _headers(self) -> list[tuple[bytes, bytes]]:
-        """Return the request id and microversion headers, which no handler sets."""
+        """Return the headers with the request id and the versions, which no handler sets."""
         request_id = self.request_id.encode()
+        common = [(b"x-openstack-request-id", request_id), (b"jetbridge-version", __version__.encode())]
         if not self.compute:
-            return [(b"x-openstack-request-id", request_id)]
+            return common
         version = str(self.version or MINIMUM).encode()
         return [
-            (b"x-openstack-request-id", request_id),
+            *common,
             (b"x-compute-request-id", request_id),
             (_SERVICE_HEADER, b"compute " + version),
             (_COMPUTE_HEADER, version),

@@ -81,7 +81,7 @@ def items_of(plan: AdoptionPlan) -> list[Item]:
 
 def carry_out(client: Client, items: list[Item], *, yes: bool) -> None:
     """Ask, and adopt the items. Each gets ``adopted`` or an ``error``."""
-    restarts = counted(sum(bool(item.get("restarts")) for item in items), "guest")
+    restarts = counted(sum(bool(item["restarts"]) for item in items), "guest")
     question = f"Adopt {counted(len(items), 'change')}, and restart {restarts}?"
     confirm(yes, "nothing was adopted", question)
     _Adoption(client).run(items)
@@ -95,7 +95,7 @@ def show(plan: AdoptionPlan, as_json: bool) -> None:
     _warn_of_restarts(plan)
     for risk in dict.fromkeys(risk for item in plan["changes"] for risk in item["risks"]):
         warn(cell(risk))
-    for each in plan.get("not_kept", ()):
+    for each in plan["not_kept"]:
         warn(f"server {cell(each['name'])}: {cell(each['text'])}")
     for host, reason in plan["unseen"].items():
         warn(f"the changes on host {cell(host)} may be missing: {cell(reason)}")
@@ -105,16 +105,16 @@ def show(plan: AdoptionPlan, as_json: bool) -> None:
 
 def _warn_of_restarts(plan: AdoptionPlan) -> None:
     for item in plan["changes"]:
-        if obstacle := item.get("obstacle"):
+        if obstacle := item["obstacle"]:
             warn(f"server {cell(item['name'] or item['id'])} will not be adopted. {cell(obstacle)}")
-    if names := [item["name"] or item["id"] for item in plan["changes"] if item.get("restarts")]:
+    if names := [item["name"] or item["id"] for item in plan["changes"] if item["restarts"]]:
         warn(
             f"a restart interrupts any job in {cell(some(names, 10))}. A restored database does not know which run one"
         )
 
 
 def _row(item: AdoptionChange) -> tuple[str | None, ...]:
-    return item["kind"], item["name"] or item["id"], _what(item), item["goal"], "yes" if item.get("restarts") else "no"
+    return item["kind"], item["name"] or item["id"], _what(item), item["goal"], "yes" if item["restarts"] else "no"
 
 
 def _what(item: AdoptionChange) -> str:
@@ -150,7 +150,7 @@ class _Adoption:
 
     def _attempt(self, item: Item, step: Callable[[Item], None]) -> None:
         try:
-            if obstacle := item.get("obstacle"):
+            if obstacle := item["obstacle"]:
                 raise CliError(obstacle)
             step(item)
             item["adopted"] = True
@@ -176,7 +176,7 @@ class _Adoption:
             if item["flavor"]:
                 self.client.adoption.adopt_flavor(item["id"])
         elif not item["may_release"]:
-            if not item.get("restarts") or self._refusal_on_own_host(item):
+            if not item["restarts"] or self._refusal_on_own_host(item):
                 self._recover(item)
         elif item["goal"] != "stopped":
             self._recover(item, to_host=item["host"], released=True)

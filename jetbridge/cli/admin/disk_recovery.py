@@ -40,7 +40,7 @@ def unused_disks(client: Client, host: str | None) -> list[UnusedDiskView]:
     from jetbridge.reasons import some
 
     listing = client.disks.unused(host)
-    if down := listing.get("down_hosts"):
+    if down := listing["down_hosts"]:
         warn(f"the disks of hosts that are down may not be listed: {cell(some(down, 10))}. See `jetbridge status`")
     return listing["disks"]
 

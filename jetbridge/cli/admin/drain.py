@@ -134,23 +134,16 @@ def _run(
 
 
 def _interrupts_job(server: ServerMove) -> bool:
-    return bool(server.get("job_id")) and server["state"] == "waiting" and not server["reason"]
+    return bool(server["job_id"]) and server["state"] == "waiting" and not server["reason"]
 
 
-def _jobs_to_interrupt(plan: DrainPlan, wait_for_jobs: bool) -> list[str] | None:
-    """Return None for a service that cannot be told, and interrupts every job."""
-    if not all("job_id" in server for server in plan["servers"]):
-        if wait_for_jobs:
-            raise CliError("the service is too old for --wait-for-jobs. Upgrade it")
-        return None
-    if not plan["servers"]:
-        return None
+def _jobs_to_interrupt(plan: DrainPlan, wait_for_jobs: bool) -> list[str]:
     if wait_for_jobs:
         return []
     return [server["job_id"] for server in plan["servers"] if server["job_id"] and server["destination"]]
 
 
-def _confirm(plan: DrainPlan, jobs: list[str] | None, *, yes: bool) -> None:
+def _confirm(plan: DrainPlan, jobs: list[str], *, yes: bool) -> None:
     effects = [f"Disable {plan['host']}"]
     if restarts := sum(server["restarts"] for server in plan["servers"]):
         effects.append(f"restart {counted(restarts, 'server')}")
@@ -315,7 +308,7 @@ def _planned_action(server: PlannedServerMove, wait_for_jobs: bool) -> str:
         return f"cannot move: {server['reason']}"
     if server["is_starting"]:
         return f"moves to {server['destination']}, and its start goes on"
-    if server.get("job_id"):
+    if server["job_id"]:
         fate = "its job ends first" if wait_for_jobs else "its job is interrupted"
         return f"{fate}, then it moves to {server['destination']} and stays off"
     if server["restarts"]:

@@ -118,7 +118,7 @@ def rules(
             if change["servers"]:
                 confirm(yes, "nothing was changed", "Give these servers the rules from their next start?")
             change = client.flavors.set_rules(name, values, existing=existing)
-        result, differing, larger = change, change["differing"], change.get("larger", [])
+        result, differing, larger = change, change["differing"], change["larger"]
     else:
         result, differing, larger = _present_rules(client, name), 0, []
     if as_json:
@@ -146,7 +146,7 @@ def _present_rules(client: Client, name: str) -> FlavorRules:
 
 def _limit(server: ServerRules, rule: Literal["time_limit", "idle_limit"]) -> str | None:
     coming = server["rules"][rule]
-    present = server.get("present_rules", server["rules"])[rule]  # an older service does not say
+    present = server["present_rules"][rule]
     return coming if present == coming else f"{present or 'none'} now, then {coming or 'none'}"
 
 

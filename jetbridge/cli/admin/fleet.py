@@ -43,15 +43,15 @@ def reload(service: Service, as_json: Json = False) -> None:
 
 
 def reload_lines(result: FleetReload) -> list[str]:
-    removed_with_servers = result.get("kept", ())
+    removed_with_servers = result["kept"]
     removed = [name for name in result["removed"] if name not in removed_with_servers]
     changes = {"added": result["added"], "removed": removed, "changed": result["changed"]}
     lines = [f"{change}: {some(hosts, MAX_NAMED)}" for change, hosts in changes.items() if hosts]
     lines += [f"{name} left the fleet but has servers: counts as down" for name in removed_with_servers]
-    if result.get("waiting"):
+    if result["waiting"]:
         lines.append(f"waiting: {', '.join(result['waiting'])} (restart the service to apply these options)")
     changed = bool(lines)
-    if result.get("unserved"):
+    if result["unserved"]:
         lines.append(
             f"unserved: {', '.join(result['unserved'])} (no running jetbridge compute selects them with --host)"
         )

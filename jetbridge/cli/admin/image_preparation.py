@@ -62,8 +62,6 @@ _STEPS = {
 _CHECK_ACCESS = "`jetbridge network show` lists the addresses that servers were refused"
 _CHECK_MIRROR = "Check `nvidia_mirror` and `proxy` in the section [recipes] of the configuration"
 _FAILURES = {
-    "old-host": "the server's host runs an earlier release, which cannot prepare images. Upgrade Jetbridge there",
-    "no-scripts": "the service or the server's host runs an earlier release, which cannot run a script. Upgrade it",
     "recipes-not-run": "the image does not run recipes. It needs cloud-init and systemd",
     "no-packages": f"the server could not download its packages, from the internet or a mirror. {_CHECK_ACCESS}",
     "vendor-unreachable": f"the server could not reach NVIDIA's repository. {_CHECK_MIRROR}. {_CHECK_ACCESS}",
@@ -106,8 +104,6 @@ class Preparation:
     def __init__(self, client: Client, request: Request) -> None:
         self._client, self._request = client, request
         self._choices = choices = Choices(client)
-        if "may_prepare_images" not in choices.options:
-            raise CliError("the service runs an earlier release, which cannot prepare images. Upgrade it first")
         if not choices.options["may_prepare_images"]:
             raise CliError("a prepared image is public, so only an admin can make one")
         self.base, self.card = _base_image(choices, request.base), _card(choices, request.gpu)
@@ -155,7 +151,7 @@ class Preparation:
     def _scripts_of_replaced_images(self) -> dict[str, ImageScript]:
         scripts = {}
         for image in self._choices.options["images"]:
-            if (contents := image["prepared"]) and (script := contents.get("script")):
+            if (contents := image["prepared"]) and (script := contents["script"]):
                 record = Prepared(contents["base"], contents["card"])
                 if image["name"] == self.name or record.has_purpose(self.base["id"], self.card):
                     scripts[image["name"] or image["id"]] = script

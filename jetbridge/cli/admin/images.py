@@ -189,7 +189,7 @@ def prepare(
 
 def _summary_of(made: PublishedImage) -> str:
     driver = f"NVIDIA's driver {made['driver']}" if made["driver"] else "the GPU's driver"
-    script = made.get("script")
+    script = made["script"]
     contents = f"{driver}, JupyterLab and the script {cell(script['name'])}" if script else f"{driver} and JupyterLab"
     return f"prepared image {cell(made['name'])}: {contents}, id {made['id']}"
 

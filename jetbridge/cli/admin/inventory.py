@@ -136,7 +136,7 @@ def _report_note(host: HostView) -> str | None:
 
 def _device_counts(host: HostView) -> Mapping[str, int]:
     """Return the host's DEVICES column: PCI devices by status, then the other kinds by name and state."""
-    others = host.get("other_devices", {}).items()
+    others = host["other_devices"].items()
     named = {f"{kind} {state}": count for kind, states in others for state, count in states.items()}
     return {**_by_status(host["devices"]), **named}
 

@@ -104,7 +104,7 @@ class SelfTest:
         if request.cuda is False:
             return {}
         choices = Choices(self._client)
-        is_prepared = any(each["id"] == image_id and each.get("prepared") for each in choices.options["images"])
+        is_prepared = any(each["id"] == image_id and each["prepared"] for each in choices.options["images"])
         if not (request.cuda or request.accept_licence or is_prepared):
             return {}
         self.result.cuda = []

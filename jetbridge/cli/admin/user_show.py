@@ -69,7 +69,7 @@ def report_left_behind(resources: Callable[[str], UserResources], name: str, sta
     """List on stderr what a change of a user has left behind. The change has succeeded, so this never fails."""
     try:
         owned = resources(name)
-    except (CliError, JetbridgeError):  # no database, an older service, or callers who have ended their own access
+    except (CliError, JetbridgeError):  # no database, or callers who have ended their own access
         return
     leaves_servers = any(each["left_behind"] for each in owned["servers"])
     listed = _listed_states(state_dir) if leaves_servers else {}

@@ -212,11 +212,11 @@ def suggested_config_lines(functions: Iterable[ScannedFunctionView]) -> list[str
     for function, suggestion in suggested:
         if suggestion["caution"]:
             lines += [f"# {function['address']} {function['name']}, {suggestion['caution']}:"]
-            specs = (suggestion["device_spec"], *suggestion.get("companion_specs", ()))
+            specs = (suggestion["device_spec"], *suggestion["companion_specs"])
             lines += [f"#{line}" for line in (*specs, suggestion["alias"])]
         else:
             lines += [f"# {function['address']} {function['name']}", suggestion["device_spec"]]
-            lines += suggestion.get("companion_specs", ())
+            lines += suggestion["companion_specs"]
             flavor_by_alias.setdefault(suggestion["alias"], suggestion["flavor"])
     lines += list(flavor_by_alias)
     if any(function["for_vgpus"] for function, _ in suggested):

@@ -141,9 +141,7 @@ def import_(
 
 def check_import(client: Client, options: ImportOptions, head: bytes) -> None:
     """Raise ``CliError`` if the export that begins with ``head`` would be refused. This also logs in."""
-    checked = client.archives.check_import(head, options)
-    if "project" in options and "kind" not in checked:  # it would ignore the option
-        raise CliError("the service is too old for --project. Upgrade it")
+    client.archives.check_import(head, options)
 
 
 def send_import(
@@ -156,12 +154,11 @@ def send_import(
     content = with_progress("Importing", size, chunks)
     result = client.archives.send_import(content, options)
     uuid = str(result["id"])
-    # Only a server has a flavor. An earlier service sends no ``kind``.
-    status = _wait_for_build(client, result) if "flavor" in result else result["status"]
+    status = _wait_for_build(client, result) if result["kind"] == "server" else result["status"]
     if as_json:
         print_json({**result, "status": status})
         return
-    if "flavor" not in result:
+    if result["kind"] == "volume":
         print(f"Volume {cell(result['name'])} ({uuid}) is {status}.")
     else:
         print(f"Server {result['name']} ({uuid}) of flavor {result['flavor']} is {shown_state(client, uuid, status)}.")
@@ -170,7 +167,7 @@ def send_import(
         elif status == "BUILD" or (status == "SHUTOFF" and _is_queued(client, uuid)):
             note("It waits for devices. See `jetbridge queue`.")
         _print_left_out(result["left_out"], "backup" if options.get("restore") else "export")
-    for warning in result.get("warnings", ()):
+    for warning in result["warnings"]:
         warn(cell(warning))
 
 

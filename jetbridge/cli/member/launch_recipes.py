@@ -36,7 +36,7 @@ class RecipeFlags(NamedTuple):
 
 def properties(flavor: LaunchFlavor, image: LaunchImage, flags: RecipeFlags, name: str) -> dict[str, str]:
     """Return the server's properties that name its recipes. ``flavor`` and ``image`` are rows of the launch options."""
-    prepared = image.get("prepared")
+    prepared = image["prepared"]
     if prepared and (licence := prepared["licence"]):
         tell(f"The image has NVIDIA's driver {prepared['driver']}, under the {licence['title']} ({licence['url']}).")
     has_driver = prepared is not None and (not flavor["gpus"] or flavor["gpu_vendors"] == [prepared["card"][:4]])
@@ -91,7 +91,7 @@ def _driver(
     has_gpus = flavor is not None and bool(flavor["gpus"])
     if flags.driver is False or not (has_gpus or is_named):
         return None
-    is_vgpu = flavor is not None and flavor.get("vgpu") and not flavor["gpu_ids"]
+    is_vgpu = flavor is not None and flavor["vgpu"] and not flavor["gpu_ids"]
     if is_vgpu:
         tell("A vGPU needs its vendor's guest driver, which the image must have. The server only checks that it works.")
     if flags.accept_licence:

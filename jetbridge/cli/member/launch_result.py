@@ -38,7 +38,7 @@ def finish(client: Client, uuid: str, *, wait: bool, has_system: bool, as_json: 
         print_json(server)
     else:
         is_ready = state == "ready" or (has_answered and state != "failed")
-        cuda = f", with CUDA {cell(server['cuda_version'])}" if server.get("cuda_version") else ""
+        cuda = f", with CUDA {cell(server['cuda_version'])}" if server["cuda_version"] else ""
         typer.echo(f"Server {cell(name)} {'is ready' if is_ready else 'runs'}{cuda}.")
         _print_next_steps(client, server, log_in)
     if state == "failed":
@@ -59,7 +59,7 @@ def _print_next_steps(client: Client, server: ServerDetail, log_in: str) -> None
     not_installed: tuple[RecipeState, ...] = ("failed", "not_run")
     if any(each["name"] == JUPYTER and each["state"] not in not_installed for each in server["recipes"]):
         steps["Jupyter"] = own_servers.command_for("jupyter", name)
-    if install := server.get("pytorch_install"):
+    if install := server["pytorch_install"]:
         steps["PyTorch"] = f"{cell(install)}  # in the server"
     steps["Stop"] = own_servers.command_for("stop", name)
     for label, command in steps.items():

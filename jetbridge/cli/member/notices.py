@@ -65,7 +65,7 @@ def list_notices(
 
 
 def print_current(client: Client, explained: Collection[tuple[str, str]] = ()) -> None:
-    """Print the caller's current notices on stderr. An older service has none, and an error must not spoil the list.
+    """Print the caller's current notices on stderr. An error must not spoil the list.
 
     ``explained`` has the server's id and the code of each sentence that the command has printed itself.
     """

@@ -68,14 +68,14 @@ def queue(
             table_time(one["expected_start"]) or ("unknown" if one["position"] else "now"),
             table_time(one["expires_at"]),
             f"{one['reason']}; then it moves to another host" if one["position"] and one["moves"] else one["reason"],
-            one.get("user"),
+            one["user"],
         )
         for one in found
     ]
     scope = " in your project; other projects' requests are not listed" if reply["project_id"] else ""
     optional = ("PROJECT", "REASON", "WAITS UNTIL", "ACTION", "FLAVOR")
     print_table(COLUMNS, rows, empty=f"no request waits for devices{scope}", optional=optional)
-    if others := reply.get("others_waiting"):
+    if others := reply["others_waiting"]:
         waiting = "1 request of another project waits" if others == 1 else f"{others} requests of other projects wait"
         note(f"{waiting}: see `jetbridge who`")
     for one in found:

@@ -108,7 +108,7 @@ def list_reservations(
             table_time(one["end"], exact=True),
             _status(one),
             one["id"],
-            one.get("user"),
+            one["user"],
         )
         for one in found["reservations"]
     ]
@@ -224,7 +224,7 @@ def _owner(client: Client, view: ReservationView) -> str:
     with suppress(CliError):
         for each in client.reservations.list(ended=view["status"] in _OVER)["reservations"]:
             if each["id"] == view["id"]:
-                return each.get("user", view["user_id"])
+                return each["user"]
     return view["user_id"]
 
 

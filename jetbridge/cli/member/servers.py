@@ -15,7 +15,7 @@ from jetbridge.cli.shared.findings import exit_on_error, print_findings
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.own_servers import Others, Server, resolve
-from jetbridge.cli.shared.sentences import said
+from jetbridge.cli.shared.sentences import is_waiting, said
 from jetbridge.cli.shared.server_states import shown_state, state_of
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import local_time, with_local_times
@@ -93,6 +93,8 @@ def servers(service: Service, as_json: Json = False) -> None:
 
 
 def _task(server: ServerView) -> str | None:
+    if is_waiting(server):
+        return None
     done = f"{server['progress']}%"
     notes: dict[CopyState | None, str] = {
         "waiting": "waits to copy",
@@ -108,8 +110,7 @@ def _state(server: ServerView) -> str:
 
     notes: dict[FootprintName, str] = {"disks_only": " (released)", "without_gpus": " (without GPUs)"}
     note = notes.get(server["footprint"], "")
-    state = state_of(server) if sys.stdout.isatty() else server["vm_state"]
-    return state + (" (host disk is full)" if server["fault"] == FULL_DISK else note)
+    return state_of(server) + (" (host disk is full)" if server["fault"] == FULL_DISK else note)
 
 
 @with_service
@@ -190,7 +191,7 @@ def explanation(result: ServerExplanation, state: str) -> Sequence[tuple[str, st
     lines.append((f"{result['name']} ({result['server']}): {state}{place}", "bold"))
     if result["fault"]:
         lines.append((f"fault: {result['details'] or result['fault']}", "red"))  # the details are the whole message
-    if owner := result.get("user"):
+    if owner := result["user"]:
         lines.append((f"owner: {cell(owner)}", ""))
     lines += guest_state.explanation_lines(result)
     lines += [(f"warning: {text}", "yellow") for text in result["warnings"]]

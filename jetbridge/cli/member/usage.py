@@ -88,7 +88,7 @@ def _note_unused(report: UsageReport) -> None:
     from jetbridge.cli.shared.output import cell, note
 
     hours: dict[tuple[str, str], float] = defaultdict(float)
-    for each in report.get("unused_reservations", []):
+    for each in report["unused_reservations"]:
         hours[each["project"], each["user"]] += each["device_hours"]
     for (project, user), total in sorted(hours.items()):
         note(f"reserved and not used by {cell(user)} of {cell(project)}: {total:.2f} device-hours")
@@ -103,7 +103,7 @@ def write_csv(report: UsageReport) -> None:
 
 
 def _hours(row: UsageRow, form: Callable[[float], object]) -> list[object]:
-    hours = row["device_hours"], row.get("busy_hours"), row.get("measured_hours")
+    hours = row["device_hours"], row["busy_hours"], row["measured_hours"]
     return [None if each is None else form(each) for each in hours]
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from typing import TYPE_CHECKING
 
 from jetbridge.cli.shared.options import Json
@@ -62,8 +61,8 @@ def _row(holder: HolderView) -> tuple[object, ...]:
 
 
 def _until(holder: HolderView) -> str | None:
-    """A waiting row's time is a start among ends, so a terminal says that. Piped output keeps the bare time."""
+    """A waiting row's time is a start among ends, so it says that."""
     time = table_time(holder["until"])
-    if time and holder["state"] == "waiting" and sys.stdout.isatty():
+    if time and holder["state"] == "waiting":
         return f"starts {time}"
     return time or _NO_TIME.get(holder["state"])

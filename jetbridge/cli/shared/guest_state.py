@@ -27,7 +27,7 @@ def state_label(server: GuestState) -> str | None:
 
 def gpus_with_cuda(server: GuestState, gpus: str) -> str:
     """Add the CUDA version to the names of a server's GPUs, if its guest has checked it."""
-    return f"{gpus} (CUDA {server['cuda_version']})" if gpus and server.get("cuda_version") else gpus
+    return f"{gpus} (CUDA {server['cuda_version']})" if gpus and server["cuda_version"] else gpus
 
 
 def notices(server: ServerView) -> list[str]:
@@ -59,9 +59,9 @@ def explanation_lines(server: GuestState) -> list[tuple[str, str]]:
         lines += [(f"GPU {_name(each)}: {_label(each)}", _STYLES.get(each["state"], "")) for each in gpus]
         if gpus[0]["state"] != "ready":
             lines.append((f"  {message}", "cyan"))
-    if server.get("cuda_version"):  # an earlier service sends neither this nor the next
+    if server["cuda_version"]:
         lines.append((f"CUDA: {server['cuda_version']}", "green"))
-    if server.get("pytorch_install"):
+    if server["pytorch_install"]:
         lines.append((f"PyTorch: {server['pytorch_install']}", ""))
     for recipe in server["recipes"]:
         lines.append((f"recipe {recipe['name']}: {_label(recipe)}", _STYLES.get(recipe["state"], "")))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
@@ -36,9 +35,7 @@ def print_with_owners(
     empty: str,
     optional: Sequence[str] = (),
 ) -> None:
-    """Put OWNER after SERVER, given each row's server ID. A piped table keeps its columns, which scripts count."""
-    if sys.stdout.isatty() and any(ids):
-        names, at = _owners(client), columns.index("SERVER") + 1
-        columns = (*columns[:at], "OWNER", *columns[at:])
-        rows = [(*row[:at], names.get(uuid or ""), *row[at:]) for row, uuid in zip(rows, ids, strict=True)]
-    print_table(columns, rows, empty=empty, optional=optional)
+    """Add OWNER as the last column, given each row's server ID."""
+    owners = _owners(client) if any(ids) else {}
+    rows = [(*row, owners.get(uuid or "")) for row, uuid in zip(rows, ids, strict=True)]
+    print_table((*columns, "OWNER"), rows, empty=empty, optional=optional)

@@ -1,8 +1,7 @@
-"""The words for a server's state. A terminal has them in every command, and piped output keeps the API's."""
+"""The words for a server's state. Every command uses them, and --json has the API's."""
 
 from __future__ import annotations
 
-import sys
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
@@ -56,16 +55,14 @@ def has_lost_card(server: ServerView) -> bool:
 
 
 def shown_state(client: Client, uuid: str, otherwise: str) -> str:
-    """Return a server's state for a terminal. A pipe gets ``otherwise``, as does a server that cannot be read."""
-    if sys.stdout.isatty():
-        with suppress(CliError):
-            return state_of(client.servers.show(uuid))
+    """Return a server's state, or ``otherwise`` if the server cannot be read."""
+    with suppress(CliError):
+        return state_of(client.servers.show(uuid))
     return otherwise
 
 
 def shown_states(client: Client) -> dict[str, str]:
-    """Return the state of each server that the caller sees by its ID. For a pipe, there are none."""
-    if sys.stdout.isatty():
-        with suppress(CliError):
-            return {each["id"]: state_of(each) for each in client.servers.list()}
+    """Return the state of each server that the caller sees by its ID."""
+    with suppress(CliError):
+        return {each["id"]: state_of(each) for each in client.servers.list()}
     return {}

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from functools import wraps
 from typing import TYPE_CHECKING, Any
 
+from jetbridge.cli.shared import versions
 from jetbridge.cli.shared.options import Password, ServiceStateDir, Url, User
 
 if TYPE_CHECKING:
@@ -28,7 +29,9 @@ class Service:
         from jetbridge.cli.shared.output import warn
         from jetbridge.client.connection import client_for
 
-        return client_for(self.url, self.state_dir, self.user, self.password, warn=warn)
+        client = client_for(self.url, self.state_dir, self.user, self.password, warn=warn)
+        versions.connected.set(client)
+        return client
 
 
 def with_service(command: Callable[..., None]) -> Callable[..., None]:

@@ -49,12 +49,8 @@ fail() {
 run_recipe() {
     report "step=$1"
     # shellcheck disable=SC2086 # without a licence, $consent is no argument
-    sh "$root$recipes" $consent "for=$card" "$1"
-    case $? in
-        0) ;;
-        2) fail old-host ;; # the script of an earlier release does not know the argument
-        *) fail "$(cat "$root$recipes.d/$1")" "$root/var/log/jetbridge-$1.log" ;;
-    esac
+    sh "$root$recipes" $consent "for=$card" "$1" ||
+        fail "$(cat "$root$recipes.d/$1")" "$root/var/log/jetbridge-$1.log"
 }
 
 # Runs the admin's script, and passes on each of its lines that begins with "jetbridge: ".
@@ -178,7 +174,6 @@ until [ -e "$root/run/cloud-init/result.json" ]; do sleep 2; done
 # The power-off must not interrupt an automatic upgrade.
 systemctl stop apt-daily.timer apt-daily-upgrade.timer
 while systemctl list-jobs --no-legend | grep -q apt-daily; do sleep 5; done
-[ -z "$packed_script" ] || grep -q '^image-script)' "$root$recipes" || fail no-scripts
 run_recipe gpu-driver
 run_recipe jupyter
 [ -z "$packed_script" ] || run_script

@@ -185,6 +185,7 @@ def test_device_counts_are_shown_in_lifecycle_order(capsys: pytest.CaptureFixtur
         "disabled_reason": "fan",
         "reported": False,
         "report_error": "no answer",
+        "other_devices": {},
         "devices": {"unavailable": 2, "strange": 1, "available": 34, "allocated": 6},
     }
     with fixed_response_server(200, json.dumps({"hosts": [host]}).encode()) as (url, _):

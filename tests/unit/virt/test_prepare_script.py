@@ -12,7 +12,6 @@ from jetbridge.cli.admin.image_script import chosen_script
 from jetbridge.model.prepared_image import read_progress
 from jetbridge.virt.in_guest.prepare_script import prepare_script
 from jetbridge.virt.in_guest.recipe_script import Downloads, recipe_script
-from tests.system.released_agents import unpack
 
 PROGRAMS = {
     "systemctl": 'echo "$*" >>"$ROOT/calls"',
@@ -129,15 +128,6 @@ def test_an_account_that_cannot_be_removed_is_a_failure(root):
     assert (progress.failure, progress.is_done) == ("not-cleaned", False)
 
 
-@pytest.mark.slow
-def test_the_recipes_of_the_last_release_prepare_no_image(root, tmp_path):
-    code = f"from jetbridge.virt.recipe_script import *; print(recipe_script([], root={str(root)!r}).decode())"
-    release = unpack("b252bbcb", tmp_path)
-    write(root / "run/jetbridge-recipes", subprocess.check_output([sys.executable, "-c", code], cwd=release, text=True))
-    assert "for=" not in (root / "run/jetbridge-recipes").read_text()
-    assert run(root).failure == "old-host"
-
-
 def run_with_script(root, content, card="10de:20b0"):
     """The recipes stay stand-ins, apart from their part that starts the script."""
     write(root / "real", recipe_script([], downloads=Downloads(proxy="http://proxy:3128"), root=str(root)).decode())
@@ -212,8 +202,3 @@ def test_a_script_that_reboots_is_a_failure(root):
     reboot = 'parent() { cut -d" " -f4 "/proc/$1/stat"; }; kill "$(parent "$(parent $PPID)")"'
     progress = run_with_script(root, reboot)
     assert (progress.failure, progress.is_done) == ("script-rebooted", False)
-
-
-def test_recipes_that_cannot_run_a_script_say_so_before_they_install(root):
-    assert run(root, packed=chosen_script(None, research=True, no_script=False).packed).failure == "no-scripts"
-    assert "gpu-driver" not in (root / "calls").read_text()

@@ -71,8 +71,6 @@ class Inventory(BaseModel, frozen=True):
     @classmethod
     def of(cls, view: RestoreInventory) -> Inventory:
         """Read each field by its name. Validating the whole would silently give a renamed field its default."""
-        if "records" not in view:  # an earlier service
-            return cls(missing=tuple(view["missing"]), unknown_hosts=view["unknown_hosts"])
         return cls(
             records=tuple(map(Record.of, view["records"])),
             saved_at={key: datetime.fromisoformat(time) for key, time in view["saved_at"].items()},

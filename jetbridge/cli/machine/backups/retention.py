@@ -74,7 +74,7 @@ class Retention:
             self.schedule.keep_deleted_days, sorted(forgotten)[:_EXPIRED_PER_RUN]
         )
         existing = {key for each in self.reports.subjects() for key in (each["id"], *each["volumes"])}
-        return existing.union(reply.get("retained", ())), set(reply["expired"]) - existing
+        return existing.union(reply["retained"]), set(reply["expired"]) - existing
 
     def apply(self, snapshots: Sequence[Snapshot], *, dry_run: bool = False) -> list[Snapshot]:
         """Remove the old ones of this installation's snapshots, and return them. The service is told the result."""

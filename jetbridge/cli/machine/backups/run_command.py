@@ -69,7 +69,7 @@ def run(
             with site.exclusive(lock_seconds), ended_by_sigterm():
                 night = begin(site, retry_after)
                 night.run()
-            left_out = _left_out(night)
+            left_out = night.client.backups.left_out()
         _print(night, [*night.too_late, *left_out], as_json)
     else:
         with opened(root, None, user, password) as site, site.exclusive(lock_seconds), ended_by_sigterm():
@@ -133,15 +133,6 @@ def _failure_noted(root: Path) -> Iterator[None]:
         with suppress(JetbridgeError, OSError):
             if state := known_state(BackupTimer(root.resolve())):
                 BackupNotes(state).store_failure(failure)
-
-
-def _left_out(night: Night) -> list[str]:
-    try:
-        return night.client.backups.left_out()
-    except CliError as error:
-        if error.code != NOT_FOUND:
-            raise
-        return []  # an earlier service lacks the route
 
 
 def _named(subjects: Sequence[BackupView], key: str) -> str:
