@@ -239,17 +239,6 @@ def test_it_has_the_firmware_of_its_base_and_not_that_of_a_server_without_a_gpu(
     assert launched_from(site, "--gpu", "T4") == "other-gpu"
 
 
-@pytest.mark.slow
-def test_the_last_releases_client_launches_without_naming_an_image(site, tmp_path):
-    prepare(site, "--accept-licence")
-    release = unpack("b252bbcb", tmp_path)
-    words = [sys.executable, "-m", "jetbridge.cli.main", *site.words("launch", "old", "--gpu", "T4", "--until-running")]
-    environment = {**os.environ, "PYTHONPATH": str(release)}
-    done = subprocess.run(words, cwd=release, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True)
-    assert done.returncode == 0, done.stderr
-    assert "from the image debian-13:" in done.stderr
-
-
 @pytest.mark.parametrize(
     ("options", "user", "answers", "code", "text"),
     [
@@ -286,7 +275,6 @@ def test_a_server_that_fits_nowhere_is_answered_with_the_commands_own_options(si
             ["step=gpu-driver", "failed=vendor-unreachable"],
             "could not reach NVIDIA's repository. Check `nvidia_mirror`",
         ),
-        (["step=gpu-driver", "failed=old-host"], "runs an earlier release"),
         (["step=script", "failed=script code=100"], "the script has exited with the code 100"),
         (["step=jupyter"], "stopped before it had finished"),
         ([DEBIANS_550], "add --allow-older-driver"),

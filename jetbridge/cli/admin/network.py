@@ -70,8 +70,7 @@ def show(service: Service, as_json: Json = False) -> None:
 
     client = service.connect()
     found = client.network.show()
-    is_admin: bool = found.get("is_admin", False)  # a service of an earlier release lacks the field, and the record
-    refusals = _refusals(client) if is_admin else None
+    refusals = _refusals(client) if found["is_admin"] else None
     if as_json:
         print_json({**found, **refusals} if refusals else found)
     elif found["neutron"]:

@@ -67,7 +67,6 @@ def status(service: Service, as_json: Json = False) -> None:
     if as_json:
         print_json({"url": client.base, **report})
         return
-    # After an upgrade, a service of any earlier release may still run. So the sections use get() for newer fields.
     out = console()
     out.print(f"{client.base}: jetbridge {report['version']}", style="bold", markup=False)
     for section in (
@@ -100,7 +99,7 @@ def _services(report: StatusView) -> Lines:
 
 
 def _versions(report: StatusView) -> Lines:
-    for name, count in report.get("versions", {}).items():
+    for name, count in report["versions"].items():
         mismatched = [
             f"{each['binary']} on {each['host']}" for each in report["other_versions"] if each["version"] == name
         ]
@@ -110,7 +109,7 @@ def _versions(report: StatusView) -> Lines:
             else ""
         )
         yield f"version  {name}: {counted(count, 'service')}{advice}", "yellow" if mismatched else None
-    if due := report.get("restarts_due"):
+    if due := report["restarts_due"]:
         cause = f"an update has replaced {cell(next(iter(due.values())))}"
         command = "`systemctl restart jetbridge`, or `systemctl restart jetbridge-compute` on a further host"
         yield f"restart  due on {some(due, 10)}: {cause}. When it suits your members, run {command}", "yellow"
@@ -122,28 +121,28 @@ def _hosts(report: StatusView) -> Lines:
     hosts = report["hosts"]
     unreported = f", {hosts['not_reported']} not reported to Placement yet" if hosts["not_reported"] else ""
     yield f"hosts    {hosts['up']} up, {hosts['down']} down{unreported}", "red" if hosts["down"] else None
-    if names := report.get("down_hosts"):
+    if names := report["down_hosts"]:
         more = f" and {hosts['down'] - len(names)} more" if hosts["down"] > len(names) else ""
         yield f"down     {', '.join(names)}{more}", "red"
-    for each in report.get("failed_hosts", ()):
+    for each in report["failed_hosts"]:
         cause = f"server {each['server']} failed there, but not on another host: {cell(each['error'])}"
         yield f"hosts    {each['host']} is chosen last until {local_time(each['until'])}: {cause}", "yellow"
 
 
 def _links(report: StatusView) -> Lines:
-    if not ((links := report.get("links")) and links["joined"]):
+    if not ((links := report["links"]) and links["joined"]):
         return
     yield f"hosts    {links['joined']} joined, {links['on_database']} on the database or in this process", None
     for name, hosts_of_version in links["other_versions"].items():
         yield f"version  {name}: the agent on {some(hosts_of_version, 10)}", "yellow"
     for host, problem in links["problems"].items():
         yield f"{host} is not served: {problem}", "red"
-    for host, address in links.get("duplicates", {}).items():
+    for host, address in links["duplicates"].items():
         advice = "On a clone, unmount any shared storage, run `jetbridge uninstall --purge`, and join under a new name"
         yield f"a second machine, at {address}, has the credential of {host} and is refused. {advice}", "red"
-    for host in links.get("never_connected", ()):
+    for host in links["never_connected"]:
         yield f"{host} has joined, but has not connected yet. Run `jetbridge doctor` on it", "yellow"
-    for host in links.get("revoked", ()):
+    for host in links["revoked"]:
         yield f"{host} is revoked. `jetbridge hosts token {host}` lets it join again", "red"
 
 
@@ -158,46 +157,46 @@ def _devices(report: StatusView) -> Lines:
     on_down_hosts = report["devices_of_down_hosts"]
     more = f"; {on_down_hosts} more on hosts that are down" if on_down_hosts else ""
     yield f"devices  {cell(report['devices'])}{more}", None
-    for kind, counts in report.get("other_devices", {}).items():
+    for kind, counts in report["other_devices"].items():
         yield f"devices  {kind}: {cell(counts)}", None
     if conditions := {name: count for name, count in report["conditions"].items() if name != "ok" and count}:
         yield f"devices  not offered: {cell(conditions)}. See `jetbridge devices`", "yellow"
-    if suspects := [f"{each['host']} {each['address']}" for each in report.get("suspect_cards", ())]:
+    if suspects := [f"{each['host']} {each['address']}" for each in report["suspect_cards"]]:
         yield f"devices  suspect after a failed start: {some(suspects)}. See `jetbridge devices health`", "yellow"
 
 
 def _unusable_gpus(report: StatusView) -> Lines:
-    for each in report.get("idle_gpus", ()):
+    for each in report["idle_gpus"]:
         yield f"idle     {said(each)}", "yellow"
-    for problem in report.get("flavor_problems", ()):
+    for problem in report["flavor_problems"]:
         yield f"flavors  {described(problem)}", "yellow"
 
 
 def _servers(report: StatusView) -> Lines:
     yield f"servers  {cell(report['servers'])}", None
-    if count := report.get("unrecorded_disks"):
+    if count := report["unrecorded_disks"]:
         advice = "After a restore or a lost database, run `jetbridge adopt`. Otherwise see `jetbridge disks`"
         yield f"servers  the database has no record of {counted(count, 'disk')}. {advice}", "yellow"
-    if (sessions := report.get("ssh_sessions")) is not None:
+    if (sessions := report["ssh_sessions"]) is not None:
         yield f"ssh      a restart would end {counted(sessions, 'SSH session')}", None
-    for drain in report.get("drains", ()):
+    for drain in report["drains"]:
         moved = sum(server["moved"] for server in drain["servers"])
         yield f"drain    {drain['host']}: {moved} of {counted(len(drain['servers']), 'server')} moved", None
 
 
 def _space(report: StatusView) -> Lines:
-    space = report.get("space", {})
-    for each in space.get("file_systems", ()):
+    space = report["space"]
+    for each in space["file_systems"]:
         name = f"{each['use']} on {each['host']}" if each["host"] else each["use"]
         yield f"space    {name}: {each['text']}", "red" if each["low"] else None
-    if space.get("low_hosts"):
+    if space["low_hosts"]:
         yield f"space    low on {counted(space['low_hosts'], 'host')}: delete unused images or servers", "red"
-    for host, count in report.get("paused_on_full_disk", {}).items():
+    for host, count in report["paused_on_full_disk"].items():
         yield f"{host}: its disk is full and has paused {counted(count, 'server')}. Free space to resume them", "red"
 
 
 def _backups(report: StatusView) -> Lines:
-    if not (backups := report.get("backups")):
+    if not (backups := report["backups"]):
         return
     if not backups["enabled"]:
         yield "backups  not set up. See `jetbridge backups setup`", None
@@ -217,13 +216,13 @@ def _backups(report: StatusView) -> Lines:
         others = backups["overdue"]["count"] - len(overdue)
         names = ", ".join(map(label, overdue)) + (f" and {others} more" if others else "")
         yield f"backups  none {recent}: {names}. See `journalctl -u jetbridge-backup`", "red"
-    night_error: str | None = backups.get("night_error")
+    night_error: str | None = backups["night_error"]
     for each in backups["failed"]["first"]:
         if each["error"] != night_error:
             yield f"backups  the last one of {label(each)} failed: {cell(each['error'])}", "yellow"
     if night_error:
         yield f"backups  {cell(night_error)}", "yellow"
-    if not (repository := backups.get("repository")):
+    if not (repository := backups["repository"]):
         return
     if repository["damage"]:
         yield f"backups  {cell(repository['damage'])}", "red"
@@ -233,7 +232,7 @@ def _backups(report: StatusView) -> Lines:
 
 
 def _channels(report: StatusView) -> Lines:
-    for each in report.get("channels", ()):
+    for each in report["channels"]:
         waiting = f", {each['waiting']} waiting" if each["waiting"] else ""
         found = "; ".join(problems(each))
         style = "red" if each["error"] else "yellow" if found else None
@@ -242,7 +241,7 @@ def _channels(report: StatusView) -> Lines:
 
 def _settings(report: StatusView) -> Lines:
     yield f"aliases  {cell(report['aliases'])}", None
-    if not (filters := report.get("filters")):
+    if not (filters := report["filters"]):
         return
     for name in filters["missing"]:
         yield f"filter {name} is enabled, but Jetbridge does not have it", "yellow"
@@ -251,11 +250,11 @@ def _settings(report: StatusView) -> Lines:
 
 
 def _problems(report: StatusView) -> Lines:
-    if (certificate := report.get("certificate")) and certificate["warning"]:
+    if (certificate := report["certificate"]) and certificate["warning"]:
         yield certificate["warning"], "red"
-    for host, problem in report.get("helper_problems", {}).items():
+    for host, problem in report["helper_problems"].items():
         yield f"{host}: {problem}", "red"
-    for host, problem in report.get("network_problems", {}).items():
+    for host, problem in report["network_problems"].items():
         yield f"{host}: its guests are cut off: {cell(problem)}. See `jetbridge doctor --host {host}`", "red"
     for host, error in report["probe_errors"].items():
         yield f"{host}: discovery fails, its devices are unknown: {error}", "red"

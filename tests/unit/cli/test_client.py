@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from jetbridge.cli.admin import status
 from jetbridge.cli.main import run
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
@@ -195,22 +196,12 @@ def test_device_counts_are_shown_in_lifecycle_order(capsys: pytest.CaptureFixtur
     assert "not reported to Placement yet: no answer; forced down; fan" in " ".join(shown.split())
 
 
-def test_status_distinguishes_stopped_services_from_timed_out_ones(capsys: pytest.CaptureFixture[str]) -> None:
+def test_status_distinguishes_stopped_services_from_timed_out_ones() -> None:
     at = "2026-01-02T03:04:05Z"
     services = [
         {"binary": "nova-conductor", "host": f"c{seen}", "state": "down", "last_seen_up": seen} for seen in (None, at)
     ]
-    response = {
-        **dict.fromkeys(("version", "database")),
-        **{name: {} for name in ("devices", "conditions", "servers", "aliases", "probe_errors", "report_errors")},
-        "services": services,
-        "hosts": {"up": 0, "down": 0, "not_reported": 0},
-        "placement": {"reported": 0, "waiting": 0, "error": None, "url": None, "answers": None},
-        "devices_of_down_hosts": 0,
-    }
-    with fixed_response_server(200, json.dumps(response).encode()) as (url, _):
-        assert run(["status", "--url", url]) == 0
-    shown = " ".join(capsys.readouterr().out.split())
+    shown = [text for text, _ in status._services({"database": None, "services": services})]
     assert "nova-conductor on cNone: down, stopped" in shown
     assert f"nova-conductor on c{at}: down, last seen {local_time(at)}" in shown
 

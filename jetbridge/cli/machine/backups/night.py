@@ -301,7 +301,7 @@ class Night:
             yield from chunks
         except transport.ERRORS:
             try:
-                cause = describe().get("interruption")
+                cause = describe()["interruption"]
             except CliError as error:
                 if _is_busy(error):  # the operation has cut the download
                     raise error from None
