@@ -15,6 +15,8 @@ from jetbridge.model.capacity import capacity_refusals
 from jetbridge.model.flavor import Flavor
 from tests.unit.scheduler.build import state
 
+UNCHANGED = {name: [] for name in ("added", "removed", "changed", "kept", "unserved", "waiting")}
+
 
 def verdict(**more: Any) -> dict[str, Any]:
     base: dict[str, Any] = dict.fromkeys(("filter", "rule", "text", "request", "before", "after", "hint"))
@@ -24,7 +26,7 @@ def verdict(**more: Any) -> dict[str, Any]:
 
 def explain(*verdicts: dict[str, Any], **more: Any) -> str:
     response = {"server": "id", "name": "s", "vm_state": "error", "host": None, "fault": None, "verdicts": verdicts}
-    response |= dict.fromkeys(("sentence", "details", "gpu_state"))  # an earlier service has no fields for CUDA
+    response |= dict.fromkeys(("sentence", "details", "gpu_state", "user", "cuda_version", "pytorch_install"))
     response |= {"warnings": [], "recipes": [], "guest_warnings": []}
     response |= more
     return "\n".join(line for line, _ in explanation(response, response["vm_state"]))
@@ -120,6 +122,7 @@ def scanned_function(address: str, kind: str | None, caution: str | None = None)
             "alias": f'alias = {{"name": "{kind}"}}',
             "flavor": f"pci_passthrough:alias={kind}:1",
             "caution": caution,
+            "companion_specs": [],
         }
     return {"address": address, "name": "card", "suggestion": suggestion, "for_vgpus": False}
 
@@ -185,30 +188,24 @@ def test_audit_does_not_count_unreachable_hosts_as_agreeing() -> None:
 
 
 def test_a_host_that_left_with_servers_is_not_listed_as_removed() -> None:
-    response = {"added": [], "changed": ["t4-1"], "removed": ["t4-2", "t4-3"], "kept": ["t4-2"], "unserved": []}
+    response = UNCHANGED | {"changed": ["t4-1"], "removed": ["t4-2", "t4-3"], "kept": ["t4-2"]}
     assert reload_lines(response) == [
         "removed: t4-3",
         "changed: t4-1",
         "t4-2 left the fleet but has servers: counts as down",
     ]
-    nothing: dict[str, list[str]] = {"added": [], "removed": [], "changed": [], "kept": [], "unserved": []}
-    assert reload_lines(nothing) == ["nothing has changed"]
+    assert reload_lines(UNCHANGED) == ["nothing has changed"]
 
 
 def test_a_reload_of_many_hosts_names_ten_and_counts_the_rest() -> None:
-    response = {"added": [], "changed": [f"gpu{number:03}" for number in range(1, 321)], "removed": []}
+    response = UNCHANGED | {"changed": [f"gpu{number:03}" for number in range(1, 321)]}
     (line,) = reload_lines(response)
     assert line.startswith("changed: gpu001, gpu002, ")
     assert line.endswith(", gpu010 and 310 more")
 
 
 def test_a_reload_names_the_options_that_wait_for_the_next_start() -> None:
-    response = {
-        "added": [],
-        "changed": [],
-        "removed": [],
-        "waiting": ["[pci]alias", "[filter_scheduler]enabled_filters"],
-    }
+    response = UNCHANGED | {"waiting": ["[pci]alias", "[filter_scheduler]enabled_filters"]}
     assert reload_lines(response) == [
         "waiting: [pci]alias, [filter_scheduler]enabled_filters (restart the service to apply these options)"
     ]

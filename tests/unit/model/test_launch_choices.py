@@ -19,7 +19,16 @@ def flavor(name, model=None, count=1, **changed):
 
 
 def image(name, **changed):
-    return {"id": f"id-{name}", "name": name, "tags": [], "builtin": False, "iso": False, "snapshot": False, **changed}
+    return {
+        "id": f"id-{name}",
+        "name": name,
+        "tags": [],
+        "builtin": False,
+        "iso": False,
+        "snapshot": False,
+        "prepared": None,
+        **changed,
+    }
 
 
 def prepared(name, base, **changed):
