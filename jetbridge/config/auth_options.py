@@ -20,7 +20,7 @@ class AuthOptions:
     auth_strategy: str = choice(
         "[api]auth_strategy",
         "none",
-        "none: every caller is the administrator (loopback addresses only). http_basic: the users of "
+        "none: every caller is the administrator (loopback addresses only; for real hosts, it must be written). http_basic: the users of "
         "[api]http_basic_auth_user_file. keystone: tokens, validated as [keystone_authtoken] says.",
         ["none", "http_basic", "keystone"],
     )
@@ -43,7 +43,8 @@ class AuthOptions:
     api_public_endpoint: str | None = text(
         "[api]public_endpoint",
         None,
-        "The API's address for clients: a load balancer, or the certificate's name.",
+        "The API's address for clients: a TLS proxy, or the certificate's name. Without a certificate, the API "
+        "needs it to listen beyond loopback.",
         "a URL without a path, such as https://gpu.example.org:8774",
         type=ServiceUrl(),
     )

@@ -54,8 +54,7 @@ class ProcessOptions:
     oslo_messaging_rabbit_ssl_ca_file: str | None = text(
         "[oslo_messaging_rabbit]ssl_ca_file",
         None,
-        "PEM file with the CA that signed RabbitMQ's certificate. Without it, the system's CAs are used and the host "
-        "name is not checked; if ssl_version is set, the certificate is not checked at all.",
+        "PEM file with the CA that signed RabbitMQ's certificate. Without it, the system's CAs are used.",
         PEM,
     )
     oslo_messaging_rabbit_ssl_cert_file: str | None = text(

@@ -131,7 +131,7 @@ def _check_roles(user: str, roles: set[str]) -> None:
 
 
 def require_long_enough(password: str | None) -> None:
-    """Raise ``Invalid`` for a short new password. The API calls this; a password file may have any password."""
+    """Raise ``Invalid`` for a short new password. An existing line of a password file may have any password."""
     if password is not None and len(password) < MIN_PASSWORD_CHARACTERS:
         raise Invalid(f"The new password is too short. Use at least {MIN_PASSWORD_CHARACTERS} characters.")
 

@@ -17,7 +17,7 @@ PROTOCOLS: Mapping[str, int] = {"TLSv1_2": ssl.PROTOCOL_TLSv1_2, "SSLv23": ssl.P
 class Tls:
     """TLS settings. All files are PEM.
 
-    ``ca_file`` is the CA of RabbitMQ's certificate; see ``verifies`` for the default. ``cert_file`` and ``key_file``
+    ``ca_file`` is the CA of RabbitMQ's certificate, or None for the system's CAs. ``cert_file`` and ``key_file``
     are the client certificate, if RabbitMQ requires one. ``version`` is a key of ``PROTOCOLS``, or None for the newest
     that both sides support.
     """
@@ -27,27 +27,16 @@ class Tls:
     key_file: str | None = None
     version: str | None = None
 
-    @property
-    def verifies(self) -> bool:
-        """Whether RabbitMQ's certificate is verified.
-
-        Without ``ca_file``, the system's CAs are used and the host name is not checked. If ``version`` is also set,
-        nothing is checked.
-        """
-        return self.ca_file is not None or self.version is None
-
     def ssl_options(self, host: str) -> dict[str, Any]:
-        """Return the ``ssl`` argument of a kombu connection."""
-        found: dict[str, Any] = {"cert_reqs": ssl.CERT_REQUIRED if self.verifies else ssl.CERT_NONE}
-        if self.version is not None:
-            found["ssl_version"] = PROTOCOLS[self.version]
-        if self.key_file is not None:
-            found["keyfile"] = self.key_file
-        if self.cert_file is not None:
-            found["certfile"] = self.cert_file
-        if self.ca_file is not None:
-            found |= {"ca_certs": self.ca_file, "server_hostname": host}
-        return found
+        """Return the ``ssl`` argument of a kombu connection, which verifies the certificate and its host name."""
+        return {
+            "cert_reqs": ssl.CERT_REQUIRED,
+            "server_hostname": host,
+            "ca_certs": self.ca_file,
+            "certfile": self.cert_file,
+            "keyfile": self.key_file,
+            "ssl_version": None if self.version is None else PROTOCOLS[self.version],
+        }
 
     def check(self) -> None:
         """Raise ``InvalidConfiguration`` for a missing or invalid file. A connection error would be less clear."""

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import logging
 from pathlib import Path
+from urllib.parse import urlsplit
 
-from jetbridge.api.middleware.guards import check_listen
+from jetbridge.api.middleware.guards import check_encrypted, check_listen
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings, naming_origin
@@ -66,6 +67,7 @@ class AllInOne(Process):
     def _start(self) -> str:
         settings = self.settings
         check_listen(settings, self._listen)
+        check_encrypted(settings, self._listen)
         authenticator = Authenticator.from_settings(settings)
         embeds_placement = not is_configured(settings, PLACEMENT)
         if embeds_placement and self._port and self._port == self._placement_port:
@@ -86,8 +88,7 @@ class AllInOne(Process):
                 authenticator,
                 self.state.placement_database,
                 self.state.placement_log,
-                # Its own port has neither TLS nor Keystone. Clients then use the API's /placement.
-                "127.0.0.1" if settings.api_ssl_cert_file or authenticator.keystone else self._listen,
+                self._placement_listen(),
                 self._placement_port,
                 self._spawn,
                 settings,
@@ -121,6 +122,12 @@ class AllInOne(Process):
         self._schedule_conductor_tasks(conductor)
         self._serve_queue(scheduler.queue)
         return start_http_api(self, server, self._listen, authenticator, aliases, self._undo.callback)
+
+    def _placement_listen(self) -> str:
+        """Placement's own port has neither TLS nor Keystone. With either, clients use the API's /placement."""
+        settings = self.settings
+        has_tls = settings.api_ssl_cert_file or urlsplit(settings.api_public_endpoint or "").scheme == "https"
+        return "127.0.0.1" if has_tls or settings.auth_strategy == "keystone" else self._listen
 
     def _refuse_lost_databases(self, embeds_placement: bool) -> None:
         if self.settings.database_connection in (None, self.state.database_url):

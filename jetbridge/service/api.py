@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from jetbridge.api.middleware.guards import check_listen
+from jetbridge.api.middleware.guards import check_encrypted, check_listen
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings, naming_origin
 from jetbridge.identity.authenticator import Authenticator
@@ -39,6 +39,7 @@ class ApiProcess(SeparateProcess):
     def _start(self) -> str:
         settings = self.settings
         check_listen(settings, self._listen)
+        check_encrypted(settings, self._listen)
         authenticator = Authenticator.from_settings(settings)
         with naming_origin(settings, "pci", "alias"):
             aliases = parse_aliases(settings.pci_alias, pci_in_placement=settings.pci_in_placement)

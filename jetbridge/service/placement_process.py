@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from jetbridge.api.middleware.guards import check_listen
+from jetbridge.api.middleware.guards import check_listen, check_placement_listen
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.identity.authenticator import Authenticator
@@ -33,6 +33,7 @@ class PlacementProcess(Process):
                 reason="jetbridge placement does not support [api]auth_strategy=keystone. Use the cloud's Placement"
             )
         check_listen(self.settings, self._listen)
+        check_placement_listen(self.settings, self._listen)
         authenticator = Authenticator.from_settings(self.settings)
         self.state.lock_role(self.role, 1)
         self._undo.callback(self.state.release)

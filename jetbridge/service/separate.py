@@ -110,13 +110,9 @@ class SeparateProcess(Process):
 def _tls(settings: Settings) -> Tls | None:
     if not settings.oslo_messaging_rabbit_ssl:
         return None
-    tls = Tls(
+    return Tls(
         ca_file=settings.oslo_messaging_rabbit_ssl_ca_file,
         cert_file=settings.oslo_messaging_rabbit_ssl_cert_file,
         key_file=settings.oslo_messaging_rabbit_ssl_key_file,
         version=settings.oslo_messaging_rabbit_ssl_version,
     )
-    if tls.ca_file is None:
-        unchecked = "host name" if tls.verifies else "certificate"
-        logger.warning("[oslo_messaging_rabbit]ssl_ca_file is not set: RabbitMQ's %s is not checked", unchecked)
-    return tls

@@ -262,18 +262,17 @@ def test_a_broker_certificate_from_another_ca_is_refused(rabbit: RabbitNode, tmp
             bus.start()
 
 
-def test_without_a_ca_file_the_cas_of_the_system_decide(rabbit, monkeypatch):
-    with pytest.raises(OSError, match="certificate verify failed"):
-        Broker(rabbit.tls_url, Tls()).connect()
-    monkeypatch.setenv("SSL_CERT_FILE", rabbit.certificates.ca_file)
-    with Broker(rabbit.tls_url, Tls()).connect() as connection:
-        assert connection.connected
-
-
 @pytest.mark.filterwarnings("ignore:ssl.PROTOCOL_TLS:DeprecationWarning")
-def test_with_a_version_and_without_a_ca_file_any_certificate_is_accepted(rabbit):
-    with Broker(rabbit.tls_url, Tls(version="TLSv1_2")).connect() as connection:
+@pytest.mark.parametrize("version", [None, "TLSv1_2", "SSLv23"])
+def test_without_a_ca_file_the_cas_of_the_system_and_the_host_name_decide(rabbit, monkeypatch, version):
+    tls = Tls(version=version)
+    with pytest.raises(OSError, match="certificate verify failed"):
+        Broker(rabbit.tls_url, tls).connect()
+    monkeypatch.setenv("SSL_CERT_FILE", rabbit.certificates.ca_file)
+    with Broker(rabbit.tls_url, tls).connect() as connection:
         assert connection.connected
+    with pytest.raises(OSError, match="not valid for 'localhost'"):
+        Broker(rabbit.tls_url.replace("127.0.0.1", "localhost"), tls).connect()
 
 
 @pytest.mark.parametrize(

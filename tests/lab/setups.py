@@ -19,11 +19,15 @@ BASE_OPTIONS: Mapping[str, Section] = {
         "disk_allocation_ratio = 10",  # L1 has 2 GiB, and each guest's tiny image counts as 1 GiB
     ),
     "libvirt": ("virt_type = qemu",),
-    "api": ("auth_strategy = http_basic", f"http_basic_auth_user_file = {USERS}"),
+    "api": (
+        "auth_strategy = http_basic",
+        f"http_basic_auth_user_file = {USERS}",
+        "public_endpoint = http://127.0.0.1:8774",
+    ),
 }
 """Options for every setup.
 
-L1 has no KVM and little memory, and its service listens beyond loopback. Scenarios wait for periodic resource updates,
+L1 has no KVM and little memory, and its service listens beyond loopback without TLS. Scenarios wait for periodic resource updates,
 which take seconds each in L1. On a busy machine a heartbeat can be over a minute late.
 """
 

@@ -54,22 +54,22 @@ def status(cloud, url="/flavors", **credentials):
 
 def test_user_changes_apply_without_a_restart(cloud, accounts, jetbridge):
     before, providers = accounts.path.read_text(), f"{cloud.placement_url}/resource_providers"
-    jetbridge("user", "add", "zoë", "--role", "admin", typed="first\n")
+    jetbridge("user", "add", "zoë", "--role", "admin", typed="first password\n")
     assert [user["name"] for user in json.loads(jetbridge("user", "list", "--json"))] == ["root", "zoë"]
-    token = log_in(cloud, "zoë", "first")
-    assert (status(cloud, headers=token), status(cloud, providers, auth=("zoë", "first"))) == (200, 200)
-    jetbridge("user", "passwd", "zoë", typed="second\r\n")
-    assert (status(cloud, headers=token), status(cloud, auth=("zoë", "first"))) == (401, 401)
-    token = log_in(cloud, "zoë", "second")
+    token = log_in(cloud, "zoë", "first password")
+    assert (status(cloud, headers=token), status(cloud, providers, auth=("zoë", "first password"))) == (200, 200)
+    jetbridge("user", "passwd", "zoë", typed="second password\r\n")
+    assert (status(cloud, headers=token), status(cloud, auth=("zoë", "first password"))) == (401, 401)
+    token = log_in(cloud, "zoë", "second password")
     jetbridge("user", "remove", "zoë")
-    assert (status(cloud, headers=token), status(cloud, providers, auth=("zoë", "second"))) == (401, 401)
+    assert (status(cloud, headers=token), status(cloud, providers, auth=("zoë", "second password"))) == (401, 401)
 
     assert "last user" in jetbridge("user", "remove", "root", code=1)
     assert "is not in" in jetbridge("user", "remove", "zoë", code=3)
-    assert "already exists" in jetbridge("user", "add", "root", typed="x", code=1)
-    assert "colons" in jetbridge("user", "add", "a:b", typed="x", code=1)
-    assert "1 to 72 bytes" in jetbridge("user", "add", "ann", code=1)
-    assert "did you mean member" in jetbridge("user", "add", "ann", "--role", "memebr", typed="x", code=1)
+    assert "already exists" in jetbridge("user", "add", "root", typed="long enough", code=1)
+    assert "colons" in jetbridge("user", "add", "a:b", typed="long enough", code=1)
+    assert "1 to 72 bytes" in jetbridge("user", "add", "ann", typed="x" * 73, code=1)
+    assert "did you mean member" in jetbridge("user", "add", "ann", "--role", "memebr", typed="long enough", code=1)
     assert accounts.path.read_text() == before
 
 
@@ -135,7 +135,7 @@ def test_credentials_in_clouds_yaml_that_override_or_go_stale_are_named(accounts
     monkeypatch.setenv("OS_USERNAME", "bob")
     assert Service(state_dir=tmp_path).connect().user == "root"
     assert "OS_USERNAME is ignored" in capsys.readouterr().err
-    monkeypatch.setattr(sys, "stdin", io.StringIO("new"))
+    monkeypatch.setattr(sys, "stdin", io.StringIO("new password"))
     assert run(["user", "passwd", "root", "--file", str(accounts.path)]) == 0
     assert "clouds.yaml still has the old password" in capsys.readouterr().err
 

@@ -339,6 +339,12 @@ def test_two_services_do_not_share_a_state_folder(
     [
         pytest.param(["--listen", "0.0.0.0"], {}, ["0.0.0.0", "http_basic_auth_user_file"], id="open to all"),
         pytest.param(
+            ["--listen", "0.0.0.0"],
+            {"api": {"auth_strategy": "http_basic", "http_basic_auth_user_file": "users"}},
+            ["0.0.0.0", "unencrypted", "public_endpoint"],
+            id="passwords in clear",
+        ),
+        pytest.param(
             [],
             {"pci": {"alias": [T4_ALIAS, {**T4_ALIAS, "device_type": "type-PF"}]}},
             ["GPU", "type-PCI", "type-PF", "is set in", "fleet.yaml"],

@@ -227,11 +227,18 @@ def test_the_client_commands_need_no_libvirt(clouds, as_root):
     assert cloud_entries(clouds)["jetbridge"]["auth"]["password"] == "new secret"
 
 
-def test_root_is_only_warned_of_a_short_password(tmp_path, monkeypatch, capsys):
-    for action, password, warns in (("add", "short", True), ("passwd", "long enough", False), ("passwd", "x", True)):
+def test_root_cannot_set_a_short_password(tmp_path, monkeypatch, capsys):
+    path = tmp_path / "users"
+
+    def typed(action, password):
         monkeypatch.setattr("sys.stdin", io.StringIO(password))
-        assert run(["user", action, "ann", "--file", str(tmp_path / "users")]) == 0
-        assert ("at least 8 characters" in capsys.readouterr().err) == warns
+        return run(["user", action, "ann", "--file", str(path)])
+
+    assert (typed("add", "1"), path.exists()) == (1, False)
+    assert typed("add", "8 letter") == 0
+    before = path.read_text()
+    assert (typed("passwd", "7 chars"), path.read_text()) == (1, before)
+    assert capsys.readouterr().err.count("at least 8 characters") == 2
 
 
 def test_logout_undoes_login_and_names_the_way_back(machine, clouds, jetbridge, as_root):

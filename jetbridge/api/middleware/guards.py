@@ -67,6 +67,36 @@ def check_listen(settings: Settings, listen: str) -> None:
     )
 
 
+def check_encrypted(settings: Settings, listen: str) -> None:
+    """Refuse to take passwords and tokens in clear from a network, unless the admin has named the API's address."""
+    if is_loopback(listen) or settings.api_ssl_cert_file or settings.api_public_endpoint:
+        return
+    raise InvalidConfiguration(
+        reason=f"listen={listen} can be reached from other machines, so passwords and tokens would cross the network"
+        " unencrypted. In section [api], set ssl_cert_file and ssl_key_file, or name your TLS proxy with"
+        " public_endpoint = https://HOST. To accept the risk, set public_endpoint = http://HOST:PORT"
+    )
+
+
+def check_placement_listen(settings: Settings, listen: str) -> None:
+    """Placement's own port has no TLS, so it takes passwords from a network only if the admin has named its address."""
+    if not (is_loopback(listen) or settings.placement_endpoint_override):
+        raise InvalidConfiguration(
+            reason=f"listen={listen} can be reached from other machines, and Placement's port is not encrypted. Set"
+            " [placement]endpoint_override to your TLS proxy, or on a private network to http://HOST:PORT"
+        )
+
+
+def check_auth_is_chosen(settings: Settings) -> None:
+    """Refuse to serve real hosts without passwords, unless a configuration file asks for that."""
+    if settings.auth_strategy == "none" and ("api", "auth_strategy") not in settings.origins:
+        raise InvalidConfiguration(
+            reason="[api]auth_strategy is not set, so every user of this machine would be an admin. Set the machine up"
+            " with `jetbridge init`, or simulate hosts with --fleet FILE. Or give --config-file jetbridge.conf, with"
+            " auth_strategy = http_basic or keystone in section [api], or none if you trust every local user"
+        )
+
+
 def refusal_reason(host: str | None, origins: Iterable[str], *, loopback: bool) -> str | None:
     """Return the reason to refuse a request, or None.
 

@@ -19,7 +19,7 @@ from jetbridge.cli.shared.times import local_time, table_time
 from jetbridge.client.locations import clouds_to_query, selected_cloud
 from jetbridge.errors import Invalid
 from jetbridge.limits import INVITATION_HOURS
-from jetbridge.model.user import DEFAULT_INVITATION_HOURS, MIN_PASSWORD_CHARACTERS
+from jetbridge.model.user import DEFAULT_INVITATION_HOURS
 
 if TYPE_CHECKING:
     from jetbridge.views.users import InvitedUser
@@ -78,8 +78,7 @@ def add(
             note(added)
             _print_invitation(invited, as_json)
             return
-        users.add(name, project, roles, password := read_password(f"Password for {name}", new=True))
-        _warn_if_short(password)
+        users.add(name, project, roles, read_password(f"Password for {name}", new=True))
         if as_json:
             print_json({"user": next(each for each in users.list() if each["name"] == name), "invitation": None})
         else:
@@ -99,12 +98,6 @@ def _ask_about_inheritance(
         if not agrees(f"Add {cell(name)} anyway?", yes, default=False):
             advice = "To inherit nothing, choose an unused name, and a project that is new or has members"
             raise CliError(f"{cell(name)} was not added. {advice}")
-
-
-def _warn_if_short(password: str) -> None:
-    """Only the API refuses a short password, because existing scripts set any password on the service's machine."""
-    if len(password) < MIN_PASSWORD_CHARACTERS:
-        warn(f"this password is easy to guess. Use at least {MIN_PASSWORD_CHARACTERS} characters")
 
 
 @user.command()
@@ -199,8 +192,7 @@ def passwd(
         if isinstance(users, RemoteUsers) and users.caller == name:
             _change_own_password(state_dir)
             return
-        users.set_password(name, password := read_password(f"Password for {name}", new=True))
-    _warn_if_short(password)
+        users.set_password(name, read_password(f"Password for {name}", new=True))
     typer.echo(f"changed the password of {name}")
     if not isinstance(users, RemoteUsers):
         clouds = users.path.with_name("clouds.yaml")  # written by `jetbridge init`

@@ -18,7 +18,7 @@ from jetbridge.db.migrations.head import is_at_head
 from jetbridge.identity import editing, overrides, resources
 from jetbridge.identity.directory import UserDirectory, find
 from jetbridge.identity.invitation import invitation_to
-from jetbridge.identity.users import PasswordEntry, read_password_file
+from jetbridge.identity.users import PasswordEntry, read_password_file, require_long_enough
 from jetbridge.identity.views import invitation_view, user_view
 from jetbridge.install.machine import installed_state
 from jetbridge.install.plan import CLOUDS, CONFIG
@@ -57,6 +57,7 @@ class LocalUsers:
         return self._database_users.inheritance(name, project) if self._database_users else None
 
     def add(self, name: str, project: str, roles: Sequence[str], password: str) -> None:
+        require_long_enough(password)
         if self._database_users and (name in self._file_entries() or name in self._database_users.accounts()):
             # This raises, unless the user was removed through the API.
             self._database_users.add(name, project, roles, password)
@@ -78,6 +79,7 @@ class LocalUsers:
         return user_view(self._directory().update(name, project, roles))
 
     def set_password(self, name: str, password: str) -> None:
+        require_long_enough(password)
         if self._database_users and name in self._file_entries():
             find(self._database_users.accounts(), name)  # a new hash in the file would bring a removed user back
         if self._database_users and name not in self._file_entries() and name in self._database_users.accounts():

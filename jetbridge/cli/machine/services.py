@@ -53,9 +53,12 @@ def api(
       jetbridge api --config-file /etc/jetbridge/jetbridge.conf
     """
     stop = StopSignal()
+    from jetbridge.api.middleware.guards import check_auth_is_chosen
     from jetbridge.service.api import ApiProcess
 
     settings, simulated = _load(config_file, fleet)
+    if simulated is None:
+        check_auth_is_chosen(settings)
     _serve(ApiProcess(settings, simulated, state_dir_or_default(state_dir), listen, port), stop)
 
 
@@ -137,7 +140,8 @@ def placement(
     listen: Annotated[
         str,
         typer.Option(
-            "--listen", help="Listen address. A non-loopback address needs \\[api]auth_strategy=http_basic or keystone."
+            "--listen",
+            help="Listen address. A non-loopback address needs passwords and \\[placement]endpoint_override.",
         ),
     ] = "127.0.0.1",
     port: Annotated[

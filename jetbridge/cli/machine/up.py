@@ -34,7 +34,7 @@ def parse_port(text: str | int) -> int:
 ApiAddress = Annotated[
     str,
     typer.Option(
-        "--listen", help="Listen address. A non-loopback address needs \\[api]auth_strategy=http_basic or keystone."
+        "--listen", help="Listen address. A non-loopback address needs passwords, and TLS or \\[api]public_endpoint."
     ),
 ]
 ApiPort = Annotated[
@@ -85,7 +85,8 @@ def up(
     """Serve: API, conductor, scheduler and the agents of all hosts, in one process.
 
     Placement runs beside it as a process of its own, unless \\[placement] names
-    another one. Without --fleet it manages this machine through libvirt. State (database,
+    another one. Without --fleet it manages this machine through libvirt, and needs
+    \\[api]auth_strategy in a jetbridge.conf. State (database,
     log, images, clouds.yaml) is kept in the state folder. Prints a line to
     paste for `openstack`, then [bold]ready URL[/bold]. SIGTERM or Ctrl-C stops it.
     SIGHUP reloads users, policy and certificate, and reopens the log.
@@ -94,12 +95,11 @@ def up(
 
       jetbridge up --fleet fleet.yaml
 
-      jetbridge up --config-file /etc/nova/nova.conf
-
-      jetbridge up --config-file jetbridge.conf --listen 0.0.0.0
+      jetbridge up --config-file /etc/nova/nova.conf --config-file jetbridge.conf
     """
     # Install the signal handlers first, so that a signal during start-up also stops the service cleanly.
     stop = StopSignal()
+    from jetbridge.api.middleware.guards import check_auth_is_chosen
     from jetbridge.cli.machine.configuration import announce_outside_services, report_overridden_options, settings_of
     from jetbridge.cli.shared.output import log_warnings_shown, note
     from jetbridge.config.fleet import load_fleet
@@ -108,6 +108,8 @@ def up(
     from jetbridge.service.systemd import notify_ready
 
     settings = settings_of(config_file, database)
+    if fleet is None:
+        check_auth_is_chosen(settings)
     if ignore_outside_services:
         settings = without_outside_services(settings)
     folder = state_dir_or_default(state_dir)

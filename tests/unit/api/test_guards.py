@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from jetbridge.api.image import routes as image
-from jetbridge.api.middleware.guards import check_listen, host_of, is_loopback
+from jetbridge.api.middleware.guards import check_encrypted, check_listen, check_placement_listen, host_of, is_loopback
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from tests.unit.api.app import PasswordFile, open_api
@@ -101,6 +102,25 @@ def test_other_addresses_are_refused_without_passwords(listen: str) -> None:
     with pytest.raises(InvalidConfiguration):
         check_listen(Settings(auth_strategy="http_basic"), listen)
     check_listen(Settings(auth_strategy="http_basic", http_basic_auth_user_file=Path("users")), listen)
+
+
+@pytest.mark.parametrize("strategy", ["http_basic", "keystone"])
+def test_passwords_cross_a_network_in_clear_only_by_choice(strategy: str) -> None:
+    plain = Settings(auth_strategy=strategy)
+    check_encrypted(plain, "127.0.0.1")
+    with pytest.raises(InvalidConfiguration, match=r"unencrypted.*ssl_cert_file.*public_endpoint"):
+        check_encrypted(plain, "0.0.0.0")
+    check_encrypted(replace(plain, api_ssl_cert_file="cert.pem"), "0.0.0.0")
+    check_encrypted(replace(plain, api_public_endpoint="https://proxy.example"), "0.0.0.0")
+    check_encrypted(replace(plain, api_public_endpoint="http://gpu.example:8774"), "0.0.0.0")
+
+
+def test_the_certificate_of_the_api_does_not_open_the_port_of_placement() -> None:
+    with_tls = Settings(api_ssl_cert_file="cert.pem", api_public_endpoint="https://gpu.example")
+    check_placement_listen(with_tls, "127.0.0.1")
+    with pytest.raises(InvalidConfiguration, match=r"not encrypted.*endpoint_override"):
+        check_placement_listen(with_tls, "0.0.0.0")
+    check_placement_listen(replace(with_tls, placement_endpoint_override="http://ctl.example:8778"), "0.0.0.0")
 
 
 @pytest.mark.parametrize(

@@ -200,6 +200,13 @@ def test_an_invalid_fleet_file_is_reported_without_a_traceback(
     assert expected_text in error
 
 
+@pytest.mark.parametrize("command", ["up", "api"])
+def test_real_hosts_are_not_served_without_a_choice_of_authentication(command, tmp_path, capsys):
+    assert run([command, "--port", "0", "--state-dir", str(tmp_path / "state")]) == 1
+    assert "every user of this machine would be an admin" in capsys.readouterr().err
+    assert not (tmp_path / "state").exists()
+
+
 def run_python(code: str) -> str:
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     return done.stdout
@@ -350,8 +357,10 @@ def test_the_database_of_a_service_is_found_by_the_file_that_named_it(
     "url", ["postgresql://jetbridge:hunter2@/x?host=/nowhere", "mysql://u:hunter2@h@i/x", "u:hunter2@h"]
 )
 def test_an_unreachable_database_is_reported_in_one_line_without_its_password(
-    command: list[str], url: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+    command: list[str], url: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
+    (config := tmp_path / "jetbridge.conf").write_text("[api]\nauth_strategy = none\n")
+    monkeypatch.setenv("JETBRIDGE_CONFIG_FILE", str(config))
     monkeypatch.setenv("JETBRIDGE_DATABASE", url)
     assert run(command) == 1
     printed = capsys.readouterr().err
