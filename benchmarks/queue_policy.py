@@ -36,6 +36,7 @@ from benchmarks.cluster import DAY, DEMAND, HOUR, LIMITS, LOAD, Cluster, Job, fi
 from benchmarks.measure import report
 from benchmarks.workload import Size, Workload, generate, read_trace
 from jetbridge.config.settings import Settings
+from jetbridge.model.host_reserve import default_reserve
 
 
 def read_durations(folder: Path) -> list[float]:
@@ -66,7 +67,7 @@ def _offered(host: Size) -> Size:
     """Return what a host offers with the default options."""
     defaults = Settings()
     vcpus = int(host.vcpus * defaults.cpu_allocation_ratio)
-    return Size(host.gpus, vcpus, host.memory_mb - defaults.reserved_host_memory_mb)
+    return Size(host.gpus, vcpus, host.memory_mb - default_reserve(host.memory_mb))
 
 
 def jetbridge(cluster: Cluster) -> None:

@@ -33,6 +33,7 @@ from jetbridge.scheduler.snapshot import Interner
 from jetbridge.scheduler.weighers import WeigherOptions
 
 SETTINGS = Settings()
+RESERVED_MB = 512
 HOST_DISK_GB, SERVER_DISK_GB = 4000, 10
 
 
@@ -50,7 +51,7 @@ class CapacityTracker:
 
     def __init__(self, hosts: Sequence[Size]) -> None:
         self.hosts = hosts
-        ratio, reserved = SETTINGS.cpu_allocation_ratio, SETTINGS.reserved_host_memory_mb
+        ratio, reserved = SETTINGS.cpu_allocation_ratio, RESERVED_MB
         self.free = [Free(gpus, int(vcpus * ratio), mb - reserved, HOST_DISK_GB) for gpus, vcpus, mb in hosts]
 
     def fitting(self, size: Size) -> list[int]:
@@ -226,7 +227,7 @@ def _host(number: int, size: Size, model: str) -> HostState:
         cpu_allocation_ratio=SETTINGS.cpu_allocation_ratio,
         ram_allocation_ratio=SETTINGS.ram_allocation_ratio,
         disk_allocation_ratio=SETTINGS.disk_allocation_ratio,
-        reserved_memory_mb=SETTINGS.reserved_host_memory_mb,
+        reserved_memory_mb=RESERVED_MB,
         reserved_disk_gb=0,
         enabled=True,
         alive=True,

@@ -15,16 +15,17 @@ from jetbridge.compute.holders import known_guests
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.config.setting import MAX_INT
 from jetbridge.config.settings import Settings
-from jetbridge.db import compute_nodes, networks, used_devices, volume_space
+from jetbridge.db import compute_nodes, networks, promised_memory, used_devices, volume_space
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.networks import HostNetwork
 from jetbridge.errors import DomainNotFound, HostNotFound, HypervisorError, JetbridgeError
 from jetbridge.model.disk import fit_columns, is_uuid
 from jetbridge.model.host_platform import card_bars
+from jetbridge.model.host_reserve import MIN_RESERVE_MB, Promised, grown_reserve, reserve_of
 from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.numa.networks import with_networks
-from jetbridge.numa.pages import ForeignMemory, with_reserved_pages
+from jetbridge.numa.pages import ForeignMemory, HugeMemory, huge_memory, with_reserved_pages
 from jetbridge.pci.nvlink import find_board
 from jetbridge.virt.bad_items import log_bad_item
 from jetbridge.virt.capabilities import HostResources, host_resources, max_vcpus
@@ -151,6 +152,7 @@ def _read_node(host: AgentHost) -> ComputeNode:
     if bits := iommu_address_bits(host.files):
         info["iommu_address_bits"] = bits
     foreign = _foreign_memory(host)
+    reserve_mb = reserve_of(host.settings.reserved_host_memory_mb, resources.memory_mb, resources.topology)
     return replace(
         _empty_node(host),
         hypervisor_type=version.type,
@@ -158,7 +160,8 @@ def _read_node(host: AgentHost) -> ComputeNode:
         vcpus=resources.vcpus,
         memory_mb=resources.memory_mb,
         local_gb=host.disk_gb,
-        reserved_memory_mb=host.settings.reserved_host_memory_mb + sum(guest.size_mb for guest in foreign),
+        host_reserve_mb=reserve_mb,
+        reserved_memory_mb=reserve_mb + sum(guest.size_mb for guest in foreign),
         numa=resources.topology and with_reserved_pages(resources.topology, foreign),
         cpu_info=json.dumps(info, sort_keys=True),
     )
@@ -207,19 +210,35 @@ def _empty_node(host: AgentHost) -> ComputeNode:
         cpu_allocation_ratio=settings.cpu_allocation_ratio,
         ram_allocation_ratio=settings.ram_allocation_ratio,
         disk_allocation_ratio=settings.disk_allocation_ratio,
-        reserved_memory_mb=settings.reserved_host_memory_mb,
+        reserved_memory_mb=settings.reserved_host_memory_mb or 0,
         reserved_disk_gb=-(-settings.reserved_host_disk_mb // 1024),
         host_ip="127.0.0.1",
         shares=shares.offered(settings),
     )
 
 
-def _node_to_store(conn: Connection, probe: Probe, stored: ComputeNode | None) -> ComputeNode:
+def _leaving_promised_memory(
+    host: AgentHost, conn: Connection, node: ComputeNode, stored: ComputeNode | None
+) -> ComputeNode:
+    """Let the default reserve grow only into memory that no server or reservation counts on."""
+    wanted, present = node.host_reserve_mb, max((stored and stored.host_reserve_mb) or 0, MIN_RESERVE_MB)
+    if host.settings.reserved_host_memory_mb is not None or wanted is None or wanted <= present:
+        return node
+    foreign_mb = node.reserved_memory_mb - wanted
+    huge = huge_memory(node.numa) if node.numa else HugeMemory()
+    available = node.memory_mb - huge.total - max(foreign_mb - huge.reserved, 0)
+    promised = promised_memory.read(conn, replace(node, id=stored.id), host.now()) if stored else Promised()
+    reserve_mb = grown_reserve(present, wanted, available, promised)
+    return replace(node, host_reserve_mb=reserve_mb, reserved_memory_mb=reserve_mb + foreign_mb)
+
+
+def _node_to_store(host: AgentHost, conn: Connection, probe: Probe, stored: ComputeNode | None) -> ComputeNode:
     """Return the row to store. An unreachable host keeps its last description."""
     reserved = probe.node.reserved_disk_gb + volume_space.reserved_gb(conn, probe.node)
+    node = replace(_leaving_promised_memory(host, conn, probe.node, stored), reserved_disk_gb=reserved)
     if stored is None:
-        return replace(probe.node, probe_error=probe.error, reserved_disk_gb=reserved)
-    described = stored if probe.node.vcpus == 0 else replace(probe.node, reserved_disk_gb=reserved)
+        return replace(node, probe_error=probe.error)
+    described = stored if node.vcpus == 0 else node
     return replace(
         described,
         uuid=stored.uuid,
@@ -238,7 +257,7 @@ def _stored_if_unchanged(host: AgentHost, probe: Probe) -> ComputeNode | None:
     with suppress(HostNotFound), host.database.read() as conn:
         stored = compute_nodes.of_host(conn, host.name)
         same_networks = probe.error is not None or set(networks.of_node(conn, stored.id)) == set(probe.networks)
-        if same_networks and _node_to_store(conn, probe, stored) == stored:
+        if same_networks and _node_to_store(host, conn, probe, stored) == stored:
             return stored
     return None
 
@@ -252,7 +271,7 @@ def _store(host: AgentHost, conn: Connection, probe: Probe, starting: bool) -> C
         stored = None
     if stored is not None:
         compute_nodes.lock(conn, stored.id)
-    node = compute_nodes.upsert(conn, _node_to_store(conn, probe, stored), now=host.now())
+    node = compute_nodes.upsert(conn, _node_to_store(host, conn, probe, stored), now=host.now())
     if probe.networks or probe.error is None:
         networks.replace(conn, node.id, probe.networks)
     if stored is None:

@@ -63,10 +63,11 @@ class ComputeOptions:
         max=_MAX_RATIO,
         read_by_agent=True,
     )
-    reserved_host_memory_mb: int = integer(
+    reserved_host_memory_mb: int | None = integer(
         "[DEFAULT]reserved_host_memory_mb",
-        512,
-        "Memory that is kept for the host itself, in MiB.",
+        None,
+        "Memory that is kept for the host itself, in MiB. Unset: 2 GiB and 2% of the memory outside huge pages, at most "
+        "a twelfth of it, and at least 512. It is less while earlier servers or reservations need that memory.",
         minimum=0,
         maximum=MAX_INT,
         read_by_agent=True,

@@ -14,6 +14,7 @@ from jetbridge.core.request import new_id
 from jetbridge.core.vgpus import vgpu_capacities
 from jetbridge.errors import DomainNotFound, NotSupported
 from jetbridge.mdev.config import read_config
+from jetbridge.model.host_reserve import reserve_of
 from jetbridge.model.host_state import HostState
 from jetbridge.numa.pages import ForeignMemory, with_reserved_pages
 from jetbridge.pci.alias import parse_aliases
@@ -158,6 +159,7 @@ def _uses_by_guests(held: Sequence[PciDevice], holders: Holders) -> Iterator[tup
 def _empty_state(host: Reading, settings: Settings) -> HostState:
     """Return the host without claims. The library counts no disks."""
     topology = host.resources.topology
+    reserve_mb = reserve_of(settings.reserved_host_memory_mb, host.resources.memory_mb, topology)
     return HostState(
         compute_node_id=0,
         host=host.name,
@@ -173,7 +175,7 @@ def _empty_state(host: Reading, settings: Settings) -> HostState:
         cpu_allocation_ratio=settings.cpu_allocation_ratio,
         ram_allocation_ratio=settings.ram_allocation_ratio,
         disk_allocation_ratio=1,
-        reserved_memory_mb=settings.reserved_host_memory_mb + sum(guest.size_mb for guest in host.guest_memory),
+        reserved_memory_mb=reserve_mb + sum(guest.size_mb for guest in host.guest_memory),
         reserved_disk_gb=0,
         enabled=True,
         alive=True,

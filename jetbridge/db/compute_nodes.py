@@ -94,6 +94,7 @@ class ComputeNode:
     created_at: datetime | None = None
     updated_at: datetime | None = None
     shares: tuple[Share, ...] = ()
+    host_reserve_mb: int | None = None  # the part of ``reserved_memory_mb`` that is not for other guests
 
 
 @dataclass(frozen=True)
@@ -296,6 +297,7 @@ def _columns(node: ComputeNode) -> dict[str, Any]:
         "ram_allocation_ratio": node.ram_allocation_ratio,
         "disk_allocation_ratio": node.disk_allocation_ratio,
         "reserved_memory_mb": node.reserved_memory_mb,
+        "host_reserve_mb": node.host_reserve_mb,
         "reserved_disk_gb": node.reserved_disk_gb,
         "numa_topology": topology_to_text(node.numa),
         "cpu_info": node.cpu_info,

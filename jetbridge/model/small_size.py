@@ -26,7 +26,7 @@ class Size(NamedTuple):
 
 
 SMALL_SIZES = (Size(2, 4096), Size(2, 2048))
-"""Largest first. The second fits beside a generated flavor on a host with less than 24 GiB."""
+"""Largest first. The second fits beside a generated flavor on a host with less than about 32 GiB."""
 
 _SIZE_KEYS = ("hw:cpu_", "hw:numa_", "hw:mem_page_size", "hw:emulator_threads_policy", "hw:locked_memory")
 """The prefixes of the flavor keys that fit only the flavor's own vCPUs and memory."""

@@ -18,7 +18,7 @@ from tests.system.queues import RELEASE, gpus
 
 MOVE = [FIND_HOST, "schedule", "begin-move", "transfer-disks", "switch", "allocate-disks", DEFINE_GUEST]
 END = ["release", "clean", "finish-start", END_ATTEMPT]
-FULL_HOST = {"ram": 7680, "disk": 18}
+FULL_HOST = {"ram": 7500, "disk": 18}
 
 
 def hosts(**simulate_h2):

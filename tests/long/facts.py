@@ -14,7 +14,6 @@ from tests.long.cloud import USERS, TeamCloud
 from tests.long.fleet import DISK_GB, FLAVORS, NVME, T4, VF, Flavor
 
 RESERVATIONS = "/jetbridge/v1/reservations"
-RESERVED_MEMORY_MB = 512
 _KINDS = {T4["product_id"]: "gpu", NVME["product_id"]: "drive", VF["product_id"]: "vf"}
 _NODE = "JOIN compute_nodes n ON n.id = compute_node_id AND n.deleted = 0"
 _QUERIES = {
@@ -155,7 +154,8 @@ class Facts:
         site = self._cloud.site
         memory_mb = site.memory_mb(host, self._cloud.hardware[host])
         free = Counter({("pinned", node): count for node, count in enumerate(site.pinned_cpus(host))})
-        free.update({("memory", None): memory_mb - RESERVED_MEMORY_MB, ("disk", None): DISK_GB[host]})
+        reserved_mb = min(2048 + memory_mb * 2 // 100, memory_mb // 12)
+        free.update({("memory", None): memory_mb - reserved_mb, ("disk", None): DISK_GB[host]})
         for claim in self._on(host, "claims"):
             held = {("memory", None): claim["memory_mb"], ("disk", None): claim["disk_gb"]}
             for cell in (json.loads(claim["numa_topology"] or "null") or {}).get("cells", ()):

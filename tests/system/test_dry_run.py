@@ -41,7 +41,7 @@ def dry_run(cloud, flavor, **query):
         ({ALIAS: "GPU:2", "hw:numa_nodes": "1"}, "policy=preferred", {"hw:pci_numa_affinity_policy": "preferred"}),
         ({"resources:VGPU": "3"}, "set resources:VGPU=2", {"resources:VGPU": "2"}),
         ({ALIAS: "GPU:1", "trait:CUSTOM_X": "required"}, "remove trait:CUSTOM_X", {"trait:CUSTOM_X": None}),
-        ({ALIAS: "GPU:1", "ram": 50000}, "with 15360 MiB", {"ram": 15360}),
+        ({ALIAS: "GPU:1", "ram": 50000}, "with 14336 MiB", {"ram": 14336}),
         ({ALIAS: "GUP:1"}, "Did you mean GPU?", {ALIAS: "GPU:1"}),
     ],
 )

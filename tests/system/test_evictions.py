@@ -112,7 +112,7 @@ def test_a_server_that_ran_without_its_gpus_returns_to_the_queue_without_them(cl
     client.wait_released(spot)
     client.act(spot, "jetbridge:startWithoutGpus")
     client.active(spot)
-    regular = client.run(client.flavor({}, ram=260_000), "bo")
+    regular = client.run(client.flavor({}, ram=253_000), "bo")
     assert client.wait_queued(spot)["devices"] == 0
     client.remove(regular)
     assert client.active(spot)["jetbridge:footprint"] == "without_gpus"

@@ -263,7 +263,7 @@ def test_every_move_leaves_a_host_that_cannot_start_guests(team, action):
 @pytest.mark.slow
 def test_a_rescue_moves_a_server_whose_host_is_full(team):
     guest = team.released(team.generated())
-    team.running(team.flavor({}, ram=64000))
+    team.running(team.flavor({}, ram=61000))
     guest.do("rescue", {"adminPass": "a-long-secret"})
     assert (guest.wait_stable(), guest.host) == ("RESCUE", "h2")
     assert team.cloud.sql("SELECT admin_password FROM instances WHERE uuid = :id", id=guest.id) == [(None,)]

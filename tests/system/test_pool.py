@@ -463,8 +463,8 @@ def test_a_start_without_gpus_leaves_a_disabled_host(cloud):
 
 @pytest.mark.slow
 def test_two_starts_without_gpus_at_once_do_not_lock_a_gpu_together(cloud):
-    """h1 has four GPUs, and 9632 MiB more than four such servers need."""
-    first, second, third = (Guest.boot(cloud, KINDS["pci"] | RELEASES, ram=63000) for _ in range(3))
+    """h1 has four GPUs, and 9654 MiB more than four such servers need."""
+    first, second, third = (Guest.boot(cloud, KINDS["pci"] | RELEASES, ram=61300) for _ in range(3))
     for guest in (first, second, third):
         guest.do("os-stop")
     first.do("jetbridge:startWithoutGpus")

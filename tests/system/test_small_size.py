@@ -76,7 +76,7 @@ def test_a_server_leaves_the_memory_of_a_gpu_that_a_smaller_one_has_now(team):
 @pytest.mark.parametrize("device", [{"pci_passthrough:alias": "10de-20b5:1"}, {"resources:VGPU": "1"}])
 def test_a_flavor_for_a_model_that_the_host_lacks_does_not_count(team, device):
     guest = team.released(team.generated(vcpus=4, ram=8192))
-    team.flavor(device, ram=64512)
+    team.flavor(device, ram=61440)
     assert guest.do(WITHOUT_GPUS) == "ACTIVE"
     assert size_of(guest) == (4, 8192)
 
@@ -93,7 +93,7 @@ def test_a_modest_flavor_leaves_the_memory_of_the_generated_one(team):
 def test_a_small_server_that_would_lock_the_gpu_is_refused_or_waits(team):
     generated = team.generated()
     refused, waiting = team.released(generated), team.released(team.generated(WAIT))
-    filler = team.run(team.flavor({}, ram=11264))
+    filler = team.run(team.flavor({}, ram=8192))
     assert refused.attempt(WITHOUT_GPUS) == "SHUTOFF"
     assert "would leave a free GPU without its memory" in refused.message
     team.act(waiting.id, WITHOUT_GPUS)
@@ -102,6 +102,14 @@ def test_a_small_server_that_would_lock_the_gpu_is_refused_or_waits(team):
     team.remove(filler)
     team.active(waiting.id)
     assert size_of(waiting) == SMALL
+
+
+@pytest.mark.slow
+def test_small_servers_leave_the_host_its_own_memory(team):
+    generated = team.generated()
+    guests = [team.released(generated) for _ in range(3)]
+    team.run(generated, "bo")
+    assert [guest.attempt(WITHOUT_GPUS) for guest in guests] == ["ACTIVE", "ACTIVE", "SHUTOFF"]
 
 
 @pytest.mark.slow

@@ -8,6 +8,7 @@ from jetbridge.model.constraints import DeviceNeed
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import reduced, restored
 from jetbridge.model.gpu_flavor import HostSize, gpu_flavor
+from jetbridge.model.host_reserve import default_reserve
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint
 from jetbridge.model.small_size import Size, choices, device_needs, locks_device, size_of
@@ -22,7 +23,9 @@ def start_without_gpus(flavor):
 def test_some_size_fits_beside_the_generated_flavor_without_locking_a_gpu(memory_gb, gpus):
     flavor = gpu_flavor("GPU", (HostSize(16, memory_gb, 1000), gpus))
     smallest = size_of(choices(start_without_gpus(flavor))[-1].flavor)
-    assert not locks_device(smallest, Size(64, memory_gb * 1024 - 512), gpus, *device_needs([flavor]))
+    assert not locks_device(
+        smallest, Size(64, memory_gb * 1024 - default_reserve(memory_gb * 1024)), gpus, *device_needs([flavor])
+    )
 
 
 def test_every_size_restores_the_servers_own_flavor():

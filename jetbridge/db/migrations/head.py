@@ -14,7 +14,7 @@ from jetbridge.db.tables import metadata
 
 T = TypeVar("T")
 
-HEAD = "0084"
+HEAD = "0085"
 """The newest revision in ``versions/``."""
 
 VERSION_TABLE = "alembic_version"

@@ -22,6 +22,7 @@ compute_nodes = Table(
     Column("ram_allocation_ratio", Float, nullable=False),
     Column("disk_allocation_ratio", Float, nullable=False),
     Column("reserved_memory_mb", Integer, nullable=False, default=0),
+    Column("host_reserve_mb", Integer),  # the part of reserved_memory_mb that is not for other guests
     Column("reserved_disk_gb", Integer, nullable=False, default=0),
     Column("numa_topology", long_text()),  # the hardware, without usage
     Column("cpu_info", long_text()),

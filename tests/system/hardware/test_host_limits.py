@@ -90,7 +90,7 @@ def test_another_systems_guest_takes_memory_while_it_runs(rig, remove_foreign):
 
     start_foreign(rig, 20)
     assert fits() == 0
-    assert "20992 reserved" in rig.refused(None, ram=20 * GIB)
+    assert "22528 reserved" in rig.refused(None, ram=20 * GIB)
     rig.connection.destroy_domain("desktop")
     rig.set()
     assert fits() == 1
