@@ -83,7 +83,7 @@ def test_an_invited_member_works_with_both_clients_and_changes_the_password(mach
         assert all(machine.url in str(service["Endpoints"]) for service in openstack.json("catalog", "list"))
         image = openstack.json("image", "list")[0]["ID"]
         openstack.ok("server", "create", "--flavor", "small", "--image", image, "--network", "default", "vm")
-        machine.cloud.until(lambda: "active" in jetbridge("servers").lower(), "the server runs")
+        machine.cloud.until(lambda: '"vm_state": "active"' in jetbridge("servers", "--json"), "the server runs")
         url = openstack.json("console", "url", "show", "--serial", "vm")["url"]
         assert url.startswith(machine.url.replace("https", "wss"))
         openstack.ok("user", "password", "set", "--original-password", "second secret", "--password", "third secret")

@@ -77,7 +77,7 @@ def test_an_import_outlasts_dropped_polls(site, proxy, tmp_path):
     site.type("export", "train", tmp_path / "train.tar")
     proxy.fault = every_other_read("drop", after="/imports")
     output = site.type("import", tmp_path / "train.tar", "--name", "copy", "--url", proxy.url)
-    assert "is ACTIVE" in output.out
+    assert "is running" in output.out
     assert "keeps trying" in output.err
 
 

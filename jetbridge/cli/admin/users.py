@@ -91,7 +91,7 @@ def _ask_about_inheritance(
     """Scripts go ahead, as they always have."""
     try:
         warning = inheritance(name, project)
-    except CliError:  # an earlier service lacks the route, and the addition itself reports any other error
+    except CliError:  # the addition itself reports the error
         return
     if warning:
         warn(cell(warning))
