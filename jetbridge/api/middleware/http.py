@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 import re
-import uuid
 from typing import Any
 
 from starlette.datastructures import Headers, QueryParams
@@ -16,6 +15,7 @@ from jetbridge import __version__, limits
 from jetbridge.api.errors import from_error
 from jetbridge.api.faults import fault
 from jetbridge.api.microversions import COMPUTE_HEADER, MINIMUM, SERVICE_HEADER, Version, negotiate
+from jetbridge.api.middleware.replies import new_request_id
 from jetbridge.errors import JetbridgeError
 from jetbridge.journey.spans import CLIENT, HopSpan, HopTracer
 from jetbridge.model.events import HopKind
@@ -63,7 +63,7 @@ class _Exchange:
         self.app = app
         self.receive = receive
         self.send = send
-        self.request_id = f"req-{uuid.uuid4()}"
+        self.request_id = new_request_id(scope)
         self.version: Version | None = None
         self.started = False
         self.received = 0
