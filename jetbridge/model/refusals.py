@@ -203,11 +203,6 @@ RUNS_NO_JOBS = Cause(
     "|did not run its recipes at its last boot]. Start it and run the command yourself, or launch a new server from a"
     " Linux cloud image with cloud-init and systemd.",
 )
-OLD_AGENT = Cause(
-    Conflict,
-    "refused.job_old_agent",
-    "Jetbridge on the host of server {uuid} is too old for jobs. An administrator must upgrade it.",
-)
 
 # Its host.
 HOST_DOWN = Cause(

@@ -196,7 +196,6 @@ _REFUSALS = {
         "|did not run its recipes at its last boot]",
         "without_job",
     ),
-    "refused.job_old_agent": Words("The server's host must be upgraded before it can run jobs", "ask_admin"),
     "refused.other": Words("This request was refused"),
 }
 

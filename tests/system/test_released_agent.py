@@ -68,6 +68,7 @@ def test_an_older_agent_is_refused_with_the_fix_and_its_guest_keeps_running(clou
     with released_agent(older, cloud, state, "new"):
         cloud.until(lambda: fix in link_state(state, "new"), "the agent is refused")
         cloud.until(lambda: fix in output("status"), "status names the host")
+        assert fix in output("hosts")
         assert domain_states(cloud, "new") == ["running"]
 
     cloud.start_host("new")

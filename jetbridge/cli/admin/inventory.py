@@ -123,7 +123,7 @@ def _note(host: HostView) -> str:
     """Return the host's NOTE column: why its devices are unknown, or why it takes no servers."""
     forced = "forced down" if host["forced_down"] else None
     low_space = host["space"]["text"] if host["space"] and host["space"]["low"] else None
-    notes = (low_space, host["probe_error"], _report_note(host), forced, host["disabled_reason"])
+    notes = (host["link_problem"], low_space, host["probe_error"], _report_note(host), forced, host["disabled_reason"])
     return "; ".join(note for note in notes if note) or "-"
 
 
