@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 import base64
+import codecs
 import gzip
+import hashlib
 import io
+import json
 import os
+import posixpath
+import re
 import stat
 import sys
 import tarfile
@@ -18,11 +23,14 @@ from typing import NamedTuple
 from jetbridge import limits
 from jetbridge.client.errors import USAGE, ClientError
 from jetbridge.errors import Invalid
-from jetbridge.files.gitignore import IgnoreRules
-from jetbridge.model.job_folder import MAX_NAME_BYTES, RECORDS, JobFolder, is_folder_name
+from jetbridge.files.project_files import OWN_IGNORE_FILE, ProjectFiles, is_in_repository
+from jetbridge.model.job_folder import MAX_NAME_BYTES, NOTES, RECORDS, JobFolder, is_folder_name, path_problem
+from jetbridge.printable import is_printable
 from jetbridge.reasons import some
 
-_LEFT_OUT = (".git", RECORDS)
+_LEFT_OUT = (".git", RECORDS, NOTES)
+_MAX_LEFT_OUT, _MAX_OF_A_KIND = 20_000, 20
+_FIRST_LINE_WITH_CR = re.compile(rb"#![^\n]*\r\n")
 _NAMED_FILES = 5
 _IS_WINDOWS = sys.platform == "win32"
 _JUNCTION = 0xA0000003  # the reparse tag of a link to a folder, which lstat reports as a folder on Windows
@@ -41,18 +49,29 @@ class _Entry(NamedTuple):
     name: str
     mode: int
     size: int
+    is_tracked: bool
 
 
-def pack(folder: str | os.PathLike[str]) -> Packed:
-    """Pack a folder without ``.git`` and what ``.gitignore`` names. Raises ``ClientError``, also above the limits."""
+def pack(folder: str | os.PathLike[str], *, mirror: bool = False, program: str = "") -> Packed:
+    """Pack a folder without ``.git`` and what git ignores. Raises ``ClientError``, also above the limits.
+
+    With ``mirror``, the server's own files and changes are moved aside. ``program`` is the command's first word.
+    """
     named = Path(os.path.abspath(os.path.expanduser(folder)))  # PowerShell leaves ~ as it is. A link keeps its name
     try:
         top = _checked_top(named)
-        found = _entries(top, top, IgnoreRules.above(top))
-        entries = list(islice(found, limits.JOB_FOLDER_ENTRIES.maximum + 1))
-        _check_amount(named, entries)
-        archive = _archive(entries)
-        warnings = _warnings(top, entries)
+        rules = ProjectFiles.above(top)
+        left_out: list[str] = []
+        entries = list(islice(_entries(top, top, rules, left_out), limits.JOB_FOLDER_ENTRIES.maximum + 1))
+        notes = _notes(entries, left_out, mirror)
+        _check_amount(named, entries, len(notes))
+        _check_program(entries, program)
+        archive = _archive(entries, notes)
+        warnings = [
+            f"{problem}: {some(list(map(_shown, names)))}" for problem, names in _problems(top, entries).items()
+        ]
+        if not rules.has_git and is_in_repository(top):
+            warnings.append("git is not installed, so a file that .gitignore names is left out even if it is tracked")
     except OSError as error:
         raise ClientError(f"cannot copy {str(error.filename or named)!r}: {error.strerror}", USAGE) from None
     except (Invalid, UnicodeError) as error:
@@ -74,29 +93,41 @@ def _checked_top(named: Path) -> Path:
     return top
 
 
-def _entries(top: Path, folder: Path, outer: IgnoreRules) -> Iterator[_Entry]:
+def _entries(top: Path, folder: Path, outer: ProjectFiles, left_out: list[str]) -> Iterator[_Entry]:
+    """Yield what is copied, and add the other names to ``left_out``."""
     rules = outer.entering(folder)
     for path in sorted(folder.iterdir()):
-        status = path.lstat()
-        is_folder = stat.S_ISDIR(status.st_mode)
-        if path.name in _LEFT_OUT or rules.ignores(path, is_folder=is_folder):
+        status, name = path.lstat(), path.relative_to(top).as_posix()
+        if path.name in _LEFT_OUT or rules.leaves_out(path, is_folder=stat.S_ISDIR(status.st_mode)):
+            left_out.append(name)
             continue
-        if len(path.name.encode(errors="surrogateescape")) > MAX_NAME_BYTES:
-            raise Invalid(f"the name {path.name!r} has more than the {MAX_NAME_BYTES} bytes that Linux allows")
+        if problem := path_problem(name):
+            raise Invalid(f"{problem}. Name it in {OWN_IGNORE_FILE}")
         size = status.st_size if stat.S_ISREG(status.st_mode) else 0
         mode = stat.S_IFLNK if getattr(status, "st_reparse_tag", 0) == _JUNCTION else status.st_mode
-        yield _Entry(path, path.relative_to(top).as_posix(), mode, size)
+        yield _Entry(path, name, mode, size, rules.is_tracked(path))
         if stat.S_ISDIR(mode):
-            yield from _entries(top, path, rules)
+            yield from _entries(top, path, rules, left_out)
 
 
-def _check_amount(named: Path, entries: Sequence[_Entry]) -> None:
+def _notes(entries: Sequence[_Entry], left_out: Sequence[str], mirror: bool) -> bytes:
+    """Tell the guest what the files alone do not. It gets only digests of the names that stay on this computer."""
+    if len(left_out) > _MAX_LEFT_OUT:  # such as a dataset that `*.jpg` ignores
+        kinds = [posixpath.join(posixpath.dirname(name), "*" + posixpath.splitext(name)[1]) for name in left_out]
+        counts = Counter(kinds)
+        left_out = [kind if counts[kind] > _MAX_OF_A_KIND else name for name, kind in zip(left_out, kinds, strict=True)]
+    digests = {hashlib.sha256(name.encode(errors="surrogateescape")).hexdigest()[:12] for name in left_out}
+    tracked = [entry.name for entry in entries if entry.is_tracked]
+    return json.dumps({"tracked": tracked, "left_out": sorted(digests), "mirror": mirror}).encode()
+
+
+def _check_amount(named: Path, entries: Sequence[_Entry], notes_bytes: int) -> None:
     """Refuse a dataset before any of it is read."""
     if len(entries) > (most := limits.JOB_FOLDER_ENTRIES.maximum):
         fullest, count = Counter(each.name.partition("/")[0] for each in entries).most_common(1)[0]
         where = f", most of them in {fullest!r}" if count > most // 2 else ""
         raise ClientError(f"{named} has more than {most:,} files and folders{where}. {_advice()}", USAGE)
-    if (total := sum(each.size for each in entries)) > limits.JOB_FOLDER_CONTENT.maximum:
+    if (total := notes_bytes + sum(each.size for each in entries)) > limits.JOB_FOLDER_CONTENT.maximum:
         raise _too_large(named, entries, _size(total))
 
 
@@ -111,7 +142,8 @@ def _too_large(named: Path, entries: Sequence[_Entry], amount: str) -> ClientErr
 
 def _advice() -> str:
     return (
-        "Name what the job does not need in .gitignore. Send data with rsync while the server runs:"
+        f"Name what the job does not need in .gitignore, or in {OWN_IGNORE_FILE} if git tracks it."
+        " Send data with rsync while the server runs:"
         " `jetbridge ssh --setup`, and then `rsync -a DATA SERVER.jetbridge:`"
     )
 
@@ -121,10 +153,10 @@ def _size(count: int) -> str:
 
 
 def _shown(name: str) -> str:
-    return name if name.isprintable() else repr(name)
+    return name if is_printable(name) else repr(name)
 
 
-def _archive(entries: Sequence[_Entry]) -> bytes:
+def _archive(entries: Sequence[_Entry], notes: bytes) -> bytes:
     """Return the same bytes for the same files: the archive has no times and no owners."""
     packed = io.BytesIO()
     with (
@@ -144,15 +176,19 @@ def _archive(entries: Sequence[_Entry]) -> bytes:
             else:
                 continue
             archive.addfile(member, io.BytesIO(content))
+        member = tarfile.TarInfo(NOTES)
+        member.size = len(notes)
+        archive.addfile(member, io.BytesIO(notes))
     return packed.getvalue()
 
 
-def _warnings(top: Path, entries: Sequence[_Entry]) -> list[str]:
-    found: dict[str, list[str]] = {}
+def _problems(top: Path, entries: Sequence[_Entry]) -> dict[str, list[str]]:
+    """Return the names of the entries that have each problem."""
+    names: dict[str, list[str]] = {}
     for entry in entries:
         if problem := _problem(top, entry):
-            found.setdefault(problem, []).append(_shown(entry.name))
-    return [f"{problem}: {some(names)}" for problem, names in found.items()]
+            names.setdefault(problem, []).append(entry.name)
+    return names
 
 
 def _problem(top: Path, entry: _Entry) -> str | None:
@@ -161,6 +197,20 @@ def _problem(top: Path, entry: _Entry) -> str | None:
         return None if is_inside else "these links lead out of the folder, and are copied without their targets"
     if not (stat.S_ISREG(entry.mode) or stat.S_ISDIR(entry.mode)):
         return "these sockets, pipes or devices are left out"
-    if entry.size and entry.name.endswith(".sh") and b"\r\n" in entry.path.read_bytes():
+    content = entry.path.read_bytes() if entry.size else b""
+    if entry.name.endswith((".sh", ".bash")) and b"\r\n" in content:
         return "these scripts have Windows line ends (CRLF), on which a shell fails. Save them with LF"
+    if _FIRST_LINE_WITH_CR.match(content):
+        return "these scripts have Windows line ends (CRLF), so ./NAME cannot start them. Save them with LF"
+    if content.startswith(codecs.BOM_UTF8 + b"#!"):
+        return "these scripts begin with a byte order mark, so ./NAME cannot start them. Save them without BOM"
     return None
+
+
+def _check_program(entries: Sequence[_Entry], program: str) -> None:
+    """Refuse a job that would wait for its turn, only to end with 127."""
+    name = posixpath.normpath(program) if "/" in program else None
+    for entry in entries:
+        if entry.name == name and entry.size and _FIRST_LINE_WITH_CR.match(entry.path.read_bytes()):
+            problem = f"{_shown(program)} has Windows line ends (CRLF), so Linux cannot start it"
+            raise ClientError(f"{problem}. Save it with LF", USAGE)

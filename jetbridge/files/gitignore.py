@@ -32,24 +32,26 @@ class _Rule(NamedTuple):
 class IgnoreRules:
     """The rules that hold in one folder, with the folders of their files. The rule with precedence comes first."""
 
+    file_name: str = ".gitignore"
     files: tuple[tuple[Path, list[_Rule]], ...] = ()
 
-    @classmethod
-    def above(cls, folder: Path) -> IgnoreRules:
-        """Return the rules that a repository around ``folder`` has for it, unless they ignore the whole folder."""
+    def above(self, folder: Path) -> IgnoreRules:
+        """Add the rules that a repository around ``folder`` has for it, unless they ignore the whole folder."""
         path = (folder, *folder.parents)
         depth = next((number for number, each in enumerate(path) if (each / ".git").exists()), 0)
-        rules = cls()
+        rules = IgnoreRules(self.file_name)
         for inner in reversed(path[:depth]):
             rules = rules.entering(inner.parent)
             if rules.ignores(inner, is_folder=True):
-                return cls()
-        return rules
+                return self
+        return IgnoreRules(self.file_name, rules.files + self.files)
 
     def entering(self, folder: Path) -> IgnoreRules:
         """Return these rules with the folder's own. Raises ``Invalid`` or ``OSError``."""
-        file = folder / ".gitignore"
-        return IgnoreRules(((folder, _read(file)), *self.files)) if file.is_file() else self
+        return self.with_file(folder, folder / self.file_name)
+
+    def with_file(self, folder: Path, file: Path) -> IgnoreRules:
+        return IgnoreRules(self.file_name, ((folder, _read(file)), *self.files)) if file.is_file() else self
 
     def ignores(self, path: Path, *, is_folder: bool) -> bool:
         for folder, rules in self.files:

@@ -13,6 +13,7 @@ from contextlib import suppress
 from typing import Any, NamedTuple, TypeVar
 
 from jetbridge.errors import Invalid
+from jetbridge.printable import is_printable
 from jetbridge.views.capacity import FlavorCapacity
 from jetbridge.views.launch import LaunchFlavor, LaunchImage, LaunchNetwork
 
@@ -230,5 +231,5 @@ def _choices(problem: str, remarks: Mapping[str, str]) -> NoChoice:
     lines = [f"  {option:{width}}  {remarks[option]}".rstrip() for option in shown]
     if len(remarks) > MAX_LISTED:
         lines.append(f"  and {len(remarks) - MAX_LISTED} more")
-    printable = ("".join(each if each.isprintable() else " " for each in line) for line in lines)
+    printable = ("".join(each if is_printable(each) else " " for each in line) for line in lines)
     return NoChoice("\n".join([f"{problem}. Choose one of these options:", *printable]))

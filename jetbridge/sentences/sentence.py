@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
+from jetbridge.printable import is_printable
 from jetbridge.sentences import notices, wording
 from jetbridge.sentences.template import Part, Value, fill
 from jetbridge.sentences.times import show_time
@@ -113,4 +114,4 @@ def _deed(action: str) -> list[Part] | None:
 
 def _argument(name: str) -> list[Part] | None:
     """Quote a name for a shell. A name that would be read as an option gets no command."""
-    return None if name.startswith("-") or not name.isprintable() else [shlex.quote(name)]
+    return None if name.startswith("-") or not is_printable(name) else [shlex.quote(name)]

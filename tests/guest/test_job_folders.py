@@ -6,7 +6,7 @@ import random
 
 import pytest
 
-from lab.recipe_packages import image_with_packages
+from lab.cloud_image import debian_13_image
 from tests.guest.members import Laptop, set_up
 
 pytestmark = [pytest.mark.timeout(3600), pytest.mark.in_order]
@@ -19,7 +19,7 @@ DATA = random.Random(0).randbytes(8_300_000)
 
 @pytest.fixture(scope="module")
 def ann(host):
-    ann = Laptop(set_up(host, image_with_packages(has_jupyter=True)), "ann", "ann").log_in()
+    ann = Laptop(set_up(host, debian_13_image()), "ann", "ann").log_in()
     (ann.home / "boots").write_text(NOTE_BOOTS)
     (ann.home / "code").mkdir()
     ann.run("jetbridge launch train --user-data boots", timeout=1500)
@@ -39,14 +39,22 @@ def run(ann, script, data):
 
 
 def test_a_running_server_gets_the_folder_without_a_boot(ann):
-    for name, text in {"notes": "laptop\n", ".gitignore": ".env\n", ".env": "secret"}.items():
-        (ann.home / "code" / name).write_text(text)
-    script = f"{COUNT_BOOTS}; pwd; stat -c %U . data; echo $(LC_ALL=C ls -A); echo server >notes; echo 42 >result"
-    files = ".gitignore .jetbridge data notes train.sh"
-    assert run(ann, script, DATA) == ["1", "/home/debian/code", "debian", "debian", files]
+    ann.run("""cd code; git init -q; mkdir model; echo "print('package')" >model/__init__.py; echo laptop >notes
+        echo model/ >.git/info/exclude; git add -f model; echo secret >.env
+        mkdir -p ~/.config/git; echo .env >~/.config/git/ignore""")
+    script = f"{COUNT_BOOTS}; pwd; stat -c %U . data; echo $(LC_ALL=C ls -A); python3 -c 'import model'"
+    script += "; echo server >notes; echo 2000 >checkpoint"
+    files = ".jetbridge data model notes train.sh"
+    assert run(ann, script, DATA) == ["1", "/home/debian/code", "debian", "debian", files, "package"]
 
 
-def test_an_edited_file_and_its_result_take_one_command_and_one_boot(ann):
-    note, *lines = run(ann, f"{COUNT_BOOTS}; cat notes .jetbridge/kept-*/* result", DATA[::-1])
-    assert note.startswith("jetbridge: The copy has replaced 'notes'. ")
-    assert lines == ["2", "laptop", "server", "42"]
+def test_after_one_boot_a_package_is_a_module_and_the_newer_checkpoint_stays(ann):
+    ann.run(
+        """cd code; git rm -rqf model; echo "print('module')" >model.py; echo edited >notes; echo 1000 >checkpoint"""
+    )
+    script = f"{COUNT_BOOTS}; python3 -c 'import model'; cat notes .jetbridge/kept-*/notes checkpoint; test ! -e model"
+    stays, replaced, removed, *lines = run(ann, f"set -e; {script}", DATA[::-1])
+    assert stays.startswith("jetbridge: Changed on both sides: 'checkpoint'. ")
+    assert replaced.startswith("jetbridge: The copy has replaced 'notes'. ")
+    assert removed.startswith("jetbridge: The copy has removed 'model/__init__.py'")
+    assert lines == ["2", "module", "edited", "server", "2000"]

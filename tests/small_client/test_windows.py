@@ -141,7 +141,7 @@ def test_a_folder_is_copied_with_the_paths_and_modes_of_linux(laptop):
         (source / name).write_bytes(content)
     program = "from jetbridge.client.job_folder import pack; print(pack('my code').folder.archive)"
     with tarfile.open(fileobj=io.BytesIO(base64.b64decode(laptop.python(program)))) as archive:
-        modes = {each.name: each.mode for each in archive if each.isfile()}
+        modes = {each.name: each.mode for each in archive if each.isfile() and "/" in each.name}
         assert modes == {"größe/run.sh": 0o755, "größe/data": 0o644, "größe/.gitignore": 0o644}
         assert archive.extractfile("größe/data").read() == DATA
     assert "Windows line ends" in laptop.jetbridge("run", "missing", "--copy", ".\\my code", "--", "true", code=3)

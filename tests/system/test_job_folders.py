@@ -4,14 +4,23 @@ import base64
 import io
 import json
 import logging
+import os
 import random
+import re
+import shlex
+import shutil
+import subprocess
+import sys
 import tarfile
 
 import pytest
 
 from jetbridge import limits
+from jetbridge.config.settings import Settings
 from jetbridge.db.tables import metadata
-from jetbridge.model.job_folder import JobFolder
+from jetbridge.model.job_folder import NOTES, JobFolder
+from jetbridge.service import ballast
+from jetbridge.virt.in_guest import job_unpack
 from jetbridge.virt.in_guest.recipe_script import job_on
 from tests.system import recipes
 from tests.system.cloud import SEPARATE, fleet, gpu, host, running
@@ -20,8 +29,10 @@ from tests.system.jobs import Jobs, folder_on_drive, job_path, print_result, sto
 from tests.system.laptops import Site
 from tests.system.moves import Guest
 from tests.system.queues import gpus
+from tests.system.released_agents import PREVIOUS_RELEASE, mixed_cloud, unpack
 from tests.system.reservations import reservation_settings
 from tests.system.turns import ONE_MACHINE
+from tests.unit.virt import job_folders
 
 ONE_GPU = fleet(host("h1", [gpu(1)]))
 
@@ -52,7 +63,9 @@ def edit(text):
 
 def files_of(folder):
     with tarfile.open(fileobj=io.BytesIO(base64.b64decode(folder.archive))) as archive:
-        return {f"{folder.name}/{each.name}": archive.extractfile(each).read() for each in archive}
+        return {
+            f"{folder.name}/{each.name}": archive.extractfile(each).read() for each in archive if each.name != NOTES
+        }
 
 
 def job(site):
@@ -116,13 +129,17 @@ def test_a_refusal_a_cancellation_and_a_deletion_leave_no_files(site):
 
 
 def noise(size):
-    """Return a folder that only a guest could tell from a real one."""
-    return JobFolder("é" * 127, base64.b64encode(b"\x1f\x8b" + random.Random(0).randbytes(size - 2)).decode())
+    """Return a folder whose archive has a little less than this size."""
+    member = tarfile.TarInfo("data")
+    member.size = size - size // 2000 - 200
+    with tarfile.open(fileobj=(archive := io.BytesIO()), mode="w:gz", compresslevel=1) as tar:
+        tar.addfile(member, io.BytesIO(random.Random(0).randbytes(member.size)))
+    return JobFolder("é" * 127, base64.b64encode(archive.getvalue()).decode())
 
 
 def test_only_a_folder_may_exceed_the_usual_size_of_a_body(site):
     server, padding = site.run(site.flavors["gpu.GPU"], "ana"), " " * limits.BODY_BYTES.maximum
-    large, small = vars(noise(limits.BODY_BYTES.maximum)), vars(noise(2))
+    large, small = vars(noise(limits.BODY_BYTES.maximum + 1000)), vars(noise(1000))
 
     def post(path, query="?with_folder=true", **body):
         return site.send("POST", path + query, {"command": ["true"], **body}, "ana")
@@ -136,7 +153,50 @@ def test_only_a_folder_may_exceed_the_usual_size_of_a_body(site):
         assert site.send("POST", f"{path}?with_folder=true", **padded, user="ana").status_code == 413
     for wrong in ({"name": ".."}, {"name": "a/b"}, {"name": "a\n"}, {"archive": "AAAA"}, {"archive": "H4s=\nH4s="}):
         assert f"folder.{next(iter(wrong))}" in post(job_path(server), folder=small | wrong).text
-    assert "at most 8388608" in post(job_path(server), folder=vars(noise(limits.JOB_FOLDER.maximum + 1))).text
+    assert "at most 8388608" in post(job_path(server), folder=vars(noise(limits.JOB_FOLDER.maximum + 9000))).text
+
+
+def test_the_service_refuses_an_archive_that_is_cut_short_and_stores_nothing(site):
+    folder = vars(noise(1000))
+    job = {"command": ["true"], "folder": folder | {"archive": folder["archive"][:400]}}
+    flavor = site.flavors["gpu.GPU"]
+    new = {"name": "s", "flavorRef": flavor, "imageRef": site.image, "networks": "none"}
+    for path, body in ((job_path(site.run(flavor, "ana")), job), ("/servers", {"server": new, "jetbridge:job": job})):
+        response = site.send("POST", f"{path}?with_folder=true", body, "ana")
+        assert (response.status_code, "folder.archive: it is cut short" in response.text) == (400, True)
+    assert stored_folders(site.cloud) == 0
+
+
+def test_a_folder_and_a_server_may_have_the_space_of_a_japanese_keyboard(site, tmp_path):
+    name = "実験\u3000一"
+    (tmp_path / name).mkdir()
+    printed = "".join(site.type("launch", name, "--copy", str(tmp_path / name), "--", "sleep", "infinity"))
+    assert f"~/{name}" in printed
+    stop = re.search(r"Cancel: +jetbridge (.+)", printed)[1]
+    assert name in site.type("list").out
+    site.type(*shlex.split(stop), "--yes")
+
+
+def test_mirror_needs_a_folder(site):
+    assert "--mirror needs a folder" in site.type("run", "train", "--mirror", "--", "true", code=2).err
+
+
+@pytest.mark.slow
+@pytest.mark.all_in_one
+def test_a_full_disk_refuses_folders_and_still_records_a_delete(tmp_path):
+    if subprocess.run(["mount", "-t", "tmpfs", "-o", "size=200m", "state", tmp_path]).returncode:
+        pytest.skip("a tmpfs cannot be mounted here")
+    try:
+        with running(tmp_path, ONE_GPU, Settings(min_free_disk_mb=0)) as cloud:
+            site = Jobs(cloud)
+            server = site.stopped(site.flavor(gpus(1)))
+            with (tmp_path / "filler").open("wb") as filler:
+                os.posix_fallocate(filler.fileno(), 0, shutil.disk_usage(tmp_path).free - ballast.BYTES)
+            response = site.submit_with(noise(1000), server, "true")
+            assert (response.status_code, "does not fit" in response.text, stored_folders(cloud)) == (413, True, 0)
+            site.remove(server)
+    finally:
+        subprocess.run(["umount", "--lazy", tmp_path], check=True)
 
 
 def deliver_the_largest_folder(site, **where):
@@ -164,3 +224,30 @@ def test_the_largest_folder_fits_each_database(launch):
 @pytest.mark.parametrize("deployment", [SEPARATE], indirect=True)
 def test_the_largest_folder_fits_the_brokers_messages(launch):
     deliver_the_largest_folder(Jobs(launch(ONE_GPU)))
+
+
+@pytest.mark.slow
+@pytest.mark.all_in_one
+def test_the_previous_releases_archive_index_and_joined_agent_work(tmp_path, tmp_path_factory):
+    release, server_folder = unpack(PREVIOUS_RELEASE, tmp_path_factory.mktemp("release")), tmp_path / "home/code"
+
+    def run_released(*arguments):
+        environment = {**os.environ, "PYTHONPATH": str(release)}
+        return subprocess.check_output([sys.executable, *arguments], cwd=release, env=environment, text=True)
+
+    def released_archive(tree):
+        source = job_folders.write(tmp_path_factory.mktemp("laptop"), tree)
+        program = "import sys, jetbridge.client.job_folder as folder; print(folder.pack(sys.argv[1]).folder.archive)"
+        return run_released("-c", program, source).strip()
+
+    (tmp_path / "first").write_bytes(base64.b64decode(released_archive({"train.py": b"1", "old.py": b"1"})))
+    run_released("jetbridge/virt/in_guest/job_unpack.py", tmp_path / "first", server_folder)
+    folder = JobFolder("code", released_archive({"train.py": b"2", "new.py": b"2"}))
+    with mixed_cloud(release, tmp_path_factory) as cloud:
+        site = Jobs(cloud)
+        server = site.stopped(site.flavor(gpus(1)), host="old")
+        site.submit_with(folder, server, "sleep", "infinity").raise_for_status()
+        cloud.until(lambda: site.job(server)["state"] == "running", "the job runs")
+        assert job_unpack.OVERRULED.partition(":")[0] in recipes.script_of(Guest(cloud, server))
+        job_folders.unpack_into(server_folder, base64.b64decode(folder_on_drive(cloud, server).archive))
+    assert job_folders.files(server_folder) == {"train.py": b"2", "new.py": b"2", "old.py": b"1"}

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import base64
+from dataclasses import replace
+from pathlib import Path
 from typing import Annotated
 
 from fastapi import Depends, Request
@@ -11,9 +13,17 @@ from starlette.exceptions import HTTPException
 
 from jetbridge import limits
 from jetbridge.api.fields import Body
+from jetbridge.api.services import ApiServices
+from jetbridge.errors import Invalid, TooLarge
+from jetbridge.files.space import measure
+from jetbridge.formats import job_archive
 from jetbridge.model.job_folder import MAX_NAME_BYTES, is_folder_name
+from jetbridge.model.space import MIB
 
-_GZIP = b"\x1f\x8b"
+_STORED_COPIES = 3
+"""In the database's log, in the database, and on the config drive."""
+_MIN_RESERVE = 64 * MIB
+"""Whatever the setting, a folder leaves the space that a full disk has freed for deletes and stops."""
 
 
 def _name(name: str) -> str:
@@ -23,13 +33,10 @@ def _name(name: str) -> str:
 
 
 def _archive(text: str) -> str:
-    """Only the guest decompresses the archive, and checks its entries."""
     try:
         archive = base64.b64decode(text, validate=True)
     except ValueError:
-        archive = b""
-    if not archive.startswith(_GZIP):
-        raise ValueError("Give a tar file that is compressed with gzip, as one line of Base64")
+        raise ValueError("Give a tar file that is compressed with gzip, as one line of Base64") from None
     limits.JOB_FOLDER.check(archive)
     return text
 
@@ -50,3 +57,23 @@ BodyBytes = Annotated[int, Depends(_body_bytes)]
 def require_usual_size(body_bytes: int, folder: NewFolder | None) -> None:
     if body_bytes - (len(folder.archive) if folder else 0) > (most := limits.BODY_BYTES.maximum):
         raise HTTPException(413, f"Apart from a job's folder, the request body is larger than {most} bytes: send less.")
+
+
+def admit_folder(services: ApiServices, folder: NewFolder | None) -> None:
+    """Check a folder's contents, and the space for it. That takes too long for the event loop, which checks fields."""
+    if folder is None:
+        return
+    try:
+        job_archive.check(base64.b64decode(folder.archive))
+    except Invalid as error:
+        raise Invalid(f"Invalid folder.archive: {error}.") from None
+    _require_space(services, _STORED_COPIES * len(folder.archive))
+
+
+def _require_space(services: ApiServices, needed: int) -> None:
+    url = services.database.url
+    if url.get_backend_name() != "sqlite" or not url.database:
+        return
+    space = measure(Path(url.database).parent, services.settings.min_free_disk_mb)
+    if refusal := replace(space, reserve=max(space.reserve, _MIN_RESERVE)).refusal(needed):
+        raise TooLarge(f"The job's folder does not fit on the service's disk: {refusal}.")

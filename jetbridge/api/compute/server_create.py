@@ -14,6 +14,7 @@ from jetbridge.api.call import Call
 from jetbridge.api.compute import block_devices
 from jetbridge.api.compute.extra_specs import warn_of_ineffective
 from jetbridge.api.compute.flavors import visible_flavor
+from jetbridge.api.compute.job_folders import admit_folder
 from jetbridge.api.compute.request_assembly import HostNeeds, alias_requests, assemble, host_needs
 from jetbridge.api.compute.security_groups import with_groups
 from jetbridge.api.compute.server_firmware import prefers_uefi
@@ -121,6 +122,7 @@ def plan(call: Call, body: CreateServer, grown: Flavor | None = None, unstored: 
     flavor, image = disks.flavor, disks.image
     if body.job is not None:
         _check_job(call, new, flavor, image)
+        admit_folder(call.services, body.job.folder)
         if seconds := longest_wait(flavor, call.services.settings.queue_max_wait_hours):
             hints = {WAIT_HINT: (format_duration(seconds),), **hints}
     nics = with_groups(call, _nics(call, new), [group.name for group in new.security_groups])

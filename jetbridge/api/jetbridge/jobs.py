@@ -6,7 +6,7 @@ from fastapi import APIRouter
 
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute import server_jobs
-from jetbridge.api.compute.job_folders import BodyBytes, require_usual_size
+from jetbridge.api.compute.job_folders import BodyBytes, admit_folder, require_usual_size
 from jetbridge.api.compute.server_jobs import Submission
 from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.compute.servers import find
@@ -35,10 +35,12 @@ def submit(key: str, body: Submission, call: ComputeCall, body_bytes: BodyBytes)
 
     The guest unpacks a ``folder`` to ``name`` in the login user's home, and runs the command there. ``archive`` is a tar
     file of its contents, compressed with gzip to at most 8 MiB, in Base64. The query ``with_folder=true`` allows a body
-    of that size, also for ``jetbridge:job`` in a request for a new server.
+    of that size, also for ``jetbridge:job`` in a request for a new server. It may have 20,000 entries and 64 MiB
+    before compression. A file that an earlier archive brought, and that this one lacks, is moved aside.
     """
     require_usual_size(body_bytes, body.folder)
     server = find_server(call.services, call.context, key)
+    admit_folder(call.services, body.folder)
     script = server_jobs.submit(call, server, body)
     return {"job": show(server.uuid, call)["job"], "script": script}
 

@@ -21,19 +21,25 @@ Copy = Annotated[
     typer.Option(
         "--copy",
         metavar="FOLDER",
-        help="Copy this folder into the server's home, and run the job there. Leaves out .git and what .gitignore names.",
+        help="Copy this folder into the server's home, and run the job there. Leaves out .git and what git ignores.",
     ),
+]
+Mirror = Annotated[
+    bool,
+    typer.Option("--mirror", help="Make the server's folder equal to yours. Its own files move into its .jetbridge."),
 ]
 
 
-def pack(path: Path | None, command: list[str] | None) -> JobFolder | None:
+def pack(path: Path | None, command: list[str] | None, *, mirror: bool = False) -> JobFolder | None:
     if path is None:
+        if mirror:
+            raise CliError("--mirror needs a folder. Name it with --copy, as in `--copy . --mirror`", USAGE)
         return None
     if not command:
         raise CliError("--copy needs a job. Name its command after --, as in `-- python train.py`", USAGE)
     from jetbridge.client import job_folder  # it imports tarfile and pathspec
 
-    packed = job_folder.pack(path)
+    packed = job_folder.pack(path, mirror=mirror, program=command[0])
     for warning in packed.warnings:
         warn(warning)
     watch.tell(f"Packed {counted(packed.files, 'file')} for the job, which will run in ~/{packed.folder.name}.")

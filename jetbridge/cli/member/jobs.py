@@ -28,6 +28,7 @@ def run(
         list[str], typer.Argument(metavar="-- COMMAND", help="A program in the server, and its arguments.")
     ],
     copy: job_copy.Copy = None,
+    mirror: job_copy.Mirror = False,
     wait: job_result.Wait = False,
     queue: Annotated[
         str | None,
@@ -54,8 +55,8 @@ def run(
     If it runs without GPUs, it stops and joins the queue. You are asked first,
     because the stop also ends your notebooks.
 
-    --copy takes up to 8 MiB, compressed. It deletes nothing in the server. A
-    file that has changed there is kept, and the job's log says where.
+    --copy takes up to 8 MiB, compressed. It brings your edits and deletions,
+    and keeps the server's results. The job's log names each conflict.
 
     Arguments arrive as you type them. For pipes or variables, use bash -c.
     Before any stop, the job gets SIGTERM and 45 seconds to save its work.
@@ -75,7 +76,7 @@ def run(
     if queue is not None and parse_wait(queue) is None:
         raise CliError(f"invalid --queue {queue!r}: write 0 or {DURATION_SYNTAX}", USAGE)
     durations.check(duration)
-    folder = job_copy.pack(copy, command)
+    folder = job_copy.pack(copy, command, mirror=mirror)
     with job_result.own_failures_apart(wait):
         client, uuid = _connect(service, name, wait)
         request = job_submission.Request(name, command, queue, duration, stay, replace, yes, folder)

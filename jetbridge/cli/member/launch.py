@@ -29,6 +29,7 @@ from jetbridge.limits import USER_DATA
 from jetbridge.model.launch import size_of
 from jetbridge.model.time_limit import DURATION_SYNTAX, format_duration, parse_duration
 from jetbridge.model.waiting import WAIT_HINT, parse_wait
+from jetbridge.printable import is_printable
 
 if TYPE_CHECKING:
     from jetbridge.model.job_folder import JobFolder
@@ -218,7 +219,7 @@ def _report_accepted(client: Client, server: ServerView, again: str, *, is_new: 
 
 def _check(request: _Request) -> None:
     name = request.name
-    if not name or name != name.strip() or name.startswith("-") or "@" in name or not name.isprintable():
+    if not name or name != name.strip() or name.startswith("-") or "@" in name or not is_printable(name):
         raise CliError(f"{name!r} cannot be a server's name. Use letters, digits and hyphens, as in my-train", USAGE)
     if request.queue is not None and parse_wait(request.queue) is None:
         raise CliError(f"invalid --queue {request.queue!r}: write 0 or {DURATION_SYNTAX}", USAGE)

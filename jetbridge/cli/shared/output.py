@@ -10,6 +10,8 @@ import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
+from jetbridge.printable import is_printable
+
 if TYPE_CHECKING:
     from rich.console import Console
 
@@ -125,7 +127,7 @@ def cell(value: Any) -> str:
         text = ", ".join(str(item) for item in value) or "-"
     else:
         text = str(value)
-    return "".join(character if character.isprintable() else " " for character in text)
+    return "".join(character if is_printable(character) else " " for character in text)
 
 
 def warn(message: str) -> None:

@@ -1,21 +1,110 @@
 """Runs in a guest as the login user, with its Python 3.6 or later. Unpacks a job's folder over its earlier copy.
 
-It deletes nothing, and follows no link inside the folder. What is in the way is moved into the folder's records,
-unless it is still as an earlier run has unpacked it. The arguments are the archive's path and the folder's.
+Each path has three sides: the new copy, the last copy as the index records it, and what the server has now.
+
+    In the copy       On the server        Result
+    unchanged         changed              The server's stays
+    any               unchanged or absent  The copy's is written
+    changed or new    changed              The copy's wins if the path is the sender's, and else the server's
+    gone              unchanged            Moved aside if the path is the sender's, unless it is only left out
+    gone              changed              It stays
+
+A path is the sender's if git tracks it, or a copy first brought it. The loser of a conflict goes into the records.
+The server's links to folders, and its mounts, may lead to shared data. Beyond them, only what a copy wrote is changed.
+The arguments are the archive's path and the folder's.
 """
 
+import errno
 import hashlib
 import json
 import os
+import shutil
 import stat
 import sys
 import tarfile
-import tempfile
 import time
-from collections import Counter
+from collections import Counter, defaultdict
+from contextlib import suppress
+from typing import NamedTuple
 
-RECORDS = ".jetbridge"  # as in model/job_folder.py
-NAMED_FILES, NAMED_CHARACTERS = 5, 80  # job_log_end.py repeats only the notes in the log's first KiB
+RECORDS, NOTES = ".jetbridge", ".jetbridge-copy.json"  # as in model/job_folder.py
+UNFINISHED = f"{RECORDS}-{os.uname().nodename[:64]}.new"  # two servers may write to one share
+CACHES = ("__pycache__", ".ipynb_checkpoints", ".mypy_cache", ".pytest_cache", ".ruff_cache")
+READ_ONLY = (errno.EACCES, errno.EPERM, errno.EROFS)
+FOLDER, UNKNOWN = "folder", "unknown"  # fingerprints, besides those of files and links
+COPY, SERVER, UNRECORDED = "copy", "server", "unrecorded"  # who had a path first
+NAMED_FILES, NAMED_CHARACTERS = 3, 60  # job_log_end.py repeats only the notes in the log's first KiB
+
+OVERRULED = "Changed on both sides: {names}. The server's version stays, and yours is in {sent}"
+REPLACED = "The copy has replaced {names}. The server's own version is kept in {kept}"
+CHANGED = "The server's own version of {names} stays. `run --mirror` would move it aside."
+LEFT_OVER = "Your folder no longer has {names}, but the server's stays. `run --mirror` would move it aside."
+UNWRITTEN = "Could not write {names} through the server's link or mount. Yours is in {sent}"
+NO_TARGET = "The server's folder {names} stays, because the copy's link has no target here."
+REMOVED = "The copy has removed {names}, which your folder lacks. It is kept in {kept}"
+
+
+class Item(NamedTuple):
+    """A file, folder or link of the copy."""
+
+    path: str
+    fingerprint: str
+    mode: int = 0
+    content: bytes = b""
+    link: str = ""
+
+
+class Record(NamedTuple):
+    """What the last copy had at a path. ``is_written`` is false if that content has come from the server."""
+
+    fingerprint: str
+    origin: str
+    is_tracked: bool = False
+    is_written: bool = False
+    mode: int = 0
+
+
+def is_senders(record: Record) -> bool:
+    return record.is_tracked or record.origin == COPY
+
+
+def is_servers(record: Record) -> bool:
+    return record.origin == SERVER and not record.is_tracked
+
+
+def has(record: "Record | None", fingerprint: "str | None") -> bool:
+    return record is not None and record.fingerprint == fingerprint
+
+
+def is_as_written(record: "Record | None", present: "str | None") -> bool:
+    return record is not None and record.is_written and record.fingerprint == present
+
+
+class Notes:
+    """What the sender says about its folder. An archive may lack them.
+
+    ``tracked`` has the paths that git tracks. ``left_out`` has digests of the paths that it has, but has not packed.
+    Very many of one kind are given as ``folder/*.jpg``. With ``mirror``, the copy wins everywhere.
+    """
+
+    def __init__(self, text: "bytes | None") -> None:
+        fields = dict(json.loads(text.decode())) if text else {}
+        self.are_given = bool(fields)
+        self.tracked = {local_name(str(name)) for name in fields.get("tracked", ())}
+        self.left_out = set(fields.get("left_out", ()))
+        self.mirror = bool(fields.get("mirror"))
+
+    def leave_out(self, path: str) -> bool:
+        return any(digest(name) in self.left_out for name in [*ancestors(path), path])
+
+    def may_leave_out(self, path: str) -> bool:
+        names = [*ancestors(path), path]
+        kinds = (os.path.join(os.path.dirname(name), "*" + os.path.splitext(name)[1]) for name in names)
+        return any(digest(kind) in self.left_out for kind in kinds)
+
+
+def digest(path: str) -> str:
+    return hashlib.sha256(os.fsencode(path)).hexdigest()[:12]
 
 
 def local_name(name: str) -> str:
@@ -23,14 +112,59 @@ def local_name(name: str) -> str:
     return os.fsdecode(name.encode("utf-8", "surrogateescape"))
 
 
+def ancestors(path: str) -> "list[str]":
+    parts = path.split("/")
+    return ["/".join(parts[:count]) for count in range(1, len(parts))]
+
+
+# The archive
+
+
 def checked_path(member: tarfile.TarInfo) -> str:
     """Return the member's path inside the folder, which is empty for the folder itself."""
-    parts = [each for each in local_name(member.name).split("/") if each not in ("", ".")]
+    parts = [part for part in local_name(member.name).split("/") if part not in ("", ".")]
     if member.name.startswith("/") or ".." in parts or parts[:1] == [RECORDS] or not (parts or member.isdir()):
         raise ValueError(f"the archive must not have the path {member.name!r}")
-    if not (member.isfile() or member.isdir() or member.issym()):
-        raise ValueError(f"{member.name!r} in the archive is no file, folder or symbolic link")
     return "/".join(parts)
+
+
+def read_item(archive: tarfile.TarFile, member: tarfile.TarInfo) -> Item:
+    path = checked_path(member)
+    if member.isdir():
+        return Item(path, FOLDER)
+    if member.issym():
+        return Item(path, "link " + local_name(member.linkname), link=local_name(member.linkname))
+    stream = archive.extractfile(member) if member.isfile() else None
+    if stream is None:
+        raise ValueError(f"{member.name!r} in the archive is no file, folder or symbolic link")
+    content = stream.read()
+    return Item(path, hashlib.sha256(content).hexdigest(), member.mode & 0o755 | 0o600, content)
+
+
+def by_path(members: "list[Item]") -> "dict[str, Item]":
+    """Return the members, and every folder that leads to one."""
+    items = {folder: Item(folder, FOLDER) for member in members for folder in ancestors(member.path)}
+    for path, count in Counter(member.path for member in members if member.fingerprint != FOLDER).items():
+        if count > 1 or path in items:
+            raise ValueError(f"the archive has the path {path!r} twice")
+    items.update((member.path, member) for member in members if member.path)
+    return items
+
+
+def read_archive(archive_path: str) -> "tuple[dict[str, Item], Notes]":
+    """Return the items, each folder before its contents. All are checked before any is written."""
+    with tarfile.open(archive_path, "r:gz", encoding="utf-8") as archive:
+        items = by_path([read_item(archive, member) for member in archive])
+    notes = Notes(items.pop(NOTES).content if NOTES in items else None)
+    return {path: items[path] for path in sorted(items) if not is_compiled(path)}, notes
+
+
+def is_compiled(path: str) -> bool:
+    """Python would compile such a file again, and it would then count as changed on the server."""
+    return "__pycache__" in path.split("/")
+
+
+# The server's folder, which is the current one
 
 
 def is_real_folder(path: str) -> bool:
@@ -38,123 +172,314 @@ def is_real_folder(path: str) -> bool:
 
 
 def fingerprint(path: str) -> "str | None":
-    """Return what identifies a link's target or a file's content, and None for anything else."""
+    """Return what identifies a link's target or a file's content, and None if the path is free."""
     if os.path.islink(path):
         return "link " + os.readlink(path)
+    if os.path.isdir(path):
+        return FOLDER
     if not (os.path.isfile(path) and os.access(path, os.R_OK)):
-        return None
-    digest = hashlib.sha256()
+        return UNKNOWN if os.path.lexists(path) else None
+    content = hashlib.sha256()
     with open(path, "rb") as file:
         for piece in iter(lambda: file.read(2**20), b""):
-            digest.update(piece)
-    return digest.hexdigest()
+            content.update(piece)
+    return content.hexdigest()
 
 
-def ancestors(path: str) -> "list[str]":
-    parts = path.split("/")
-    return ["/".join(parts[:count]) for count in range(1, len(parts))]
+def has_only_caches(path: str) -> bool:
+    if not is_real_folder(path) or os.path.ismount(path) or not os.access(path, os.R_OK):
+        return False
+    return all(name in CACHES for name in os.listdir(path))
 
 
-def leads_nowhere(path: str, link: str) -> bool:
-    """Return whether a link at this path would leave the folder, for a target that the guest lacks."""
-    target = os.path.join(os.path.dirname(path), link)
-    return os.path.normpath(target).split("/")[0] in ("", "..") and not os.path.exists(target)
+def leads_nowhere(item: Item) -> bool:
+    """Return whether the item is a link that would leave the folder, for a target that the guest lacks."""
+    target = os.path.join(os.path.dirname(item.path), item.link)
+    return bool(item.link) and os.path.normpath(target).split("/")[0] in ("", "..") and not os.path.exists(target)
 
 
-def checked_members(archive: tarfile.TarFile) -> "list[tuple[tarfile.TarInfo, str]]":
-    """Return the members with their paths. All are checked before any is written."""
-    members = [(each, checked_path(each)) for each in archive]
-    folders = {each for _, path in members for each in ancestors(path)}
-    files = Counter(path for member, path in members if not member.isdir())
-    for path, count in files.items():
-        if count > 1 or path in folders:
-            raise ValueError(f"the archive has the path {path!r} twice")
-    return members
+def leads_out(path: str) -> bool:
+    """Return whether the path is a mount, or a link to something outside the folder, as to a volume."""
+    if not os.path.islink(path):
+        return os.path.ismount(path)
+    return os.path.relpath(os.path.realpath(path)).split("/")[0] == ".."
 
 
-class Unpacker:
-    """Works in the current folder."""
+def write(path: str, item: Item) -> None:
+    """Put a file or link in place whole, with a rename. That changes no other hard link."""
+    new = os.path.join(os.path.dirname(path), UNFINISHED)
+    try:
+        with suppress(FileNotFoundError):
+            os.unlink(new)
+        if item.link:
+            os.symlink(item.link, new)
+        else:
+            with open(new, "xb") as file:
+                os.fchmod(file.fileno(), item.mode)
+                file.write(item.content)
+        os.rename(new, path)
+    finally:
+        with suppress(OSError):
+            os.unlink(new)
+
+
+class Index:
+    """The records of the last copy. Each write is first noted in a journal, so a copy that is killed forgets none."""
+
+    FILE, JOURNAL = f"{RECORDS}/copied.json", f"{RECORDS}/journal"
 
     def __init__(self) -> None:
+        self.records: dict[str, Record] = {}
+        with suppress(OSError, ValueError, TypeError), open(self.FILE) as file:
+            for path, fields in dict(json.load(file)).items():
+                if not is_compiled(path):
+                    self.records[path] = Record(fields, UNRECORDED) if isinstance(fields, str) else Record(*fields)
+        with suppress(OSError, ValueError, TypeError), open(self.JOURNAL) as file:
+            for path, fields in map(json.loads, file):
+                if fingerprint(path) == Record(*fields).fingerprint:
+                    self.records[path] = Record(*fields)
+        self.save()
+
+    def announce(self, path: str, record: Record) -> None:
+        with open(self.JOURNAL, "a") as file:
+            file.write(json.dumps([path, record]) + "\n")
+
+    def save(self) -> None:
+        write(self.FILE, Item(self.FILE, UNKNOWN, 0o600, json.dumps(self.records).encode()))
+        with suppress(FileNotFoundError):
+            os.unlink(self.JOURNAL)
+
+
+class Aside:
+    """The two folders for what loses, and the paths that the log names."""
+
+    def __init__(self) -> None:
+        stamp = time.strftime("%Y%m%d-%H%M%S-") + os.urandom(3).hex()
+        self.kept, self.sent = f"{RECORDS}/kept-{stamp}", f"{RECORDS}/sent-{stamp}"
+        self.named: dict[str, list[str]] = defaultdict(list)
+
+    def keep(self, path: str, note: "str | None") -> None:
+        """Move the server's file, link or folder into the records."""
+        target = os.path.join(self.kept, path)
+        if is_real_folder(path) and os.path.isdir(target):  # its files have gone ahead
+            for name in os.listdir(path):
+                self.keep(os.path.join(path, name), None)
+            os.rmdir(path)
+        else:
+            os.makedirs(os.path.dirname(target), exist_ok=True)
+            shutil.move(path, target)
+        if note:
+            self.named[note].append(path)
+
+    def put(self, item: Item, note: str) -> None:
+        """Write the copy's file or link into the records."""
+        target = os.path.join(self.sent, item.path)
+        os.makedirs(os.path.dirname(target), exist_ok=True)
+        write(target, item)
+        self.named[note].append(item.path)
+
+    def report(self, folder: str) -> None:
+        """Print a line for each kind of event, and after those the conflicts that they have no room for."""
+        rest = []
+        for note in (OVERRULED, REPLACED, UNWRITTEN, LEFT_OVER, CHANGED, NO_TARGET, REMOVED):
+            paths = sorted(self.named[note])
+            names = ", ".join(repr(path[-NAMED_CHARACTERS:]) for path in paths[:NAMED_FILES])
+            more = f" and {len(paths) - NAMED_FILES} more" if len(paths) > NAMED_FILES else ""
+            if paths:
+                say(note.format(names=names + more, kept=f"{folder}/{self.kept}", sent=f"{folder}/{self.sent}"))
+            if note != REMOVED:
+                verdict = (
+                    "replaced" if note == REPLACED else "not copied" if note == UNWRITTEN else "the server's stays"
+                )
+                rest += [f"  {verdict}: {path!r}\n" for path in paths[NAMED_FILES:]]
+        sys.stdout.buffer.write(os.fsencode("".join(rest)))
+
+
+class Merge:
+    """Brings one copy into the server's folder."""
+
+    def __init__(self, items: "dict[str, Item]", notes: Notes) -> None:
         if os.path.lexists(RECORDS) and not is_real_folder(RECORDS):
             raise ValueError(f"{RECORDS} in it is not a folder. Rename that")
         os.makedirs(RECORDS, exist_ok=True)
-        self.new, self.index = f"{RECORDS}/new", f"{RECORDS}/copied.json"
-        self.kept: list[str] = []
-        self.kept_in = ""
-        self.copied: dict[str, str] = {}
-        try:
-            with open(self.index) as file:
-                self.copied = dict(json.load(file))
-        except (OSError, ValueError, TypeError):  # then every file that differs is kept
-            pass
-        self.save(f"{RECORDS}/.gitignore", b"*\n")
+        write(f"{RECORDS}/.gitignore", Item(".gitignore", UNKNOWN, 0o600, b"*\n"))
+        self.items, self.notes, self.index, self.aside = items, notes, Index(), Aside()
+        self.records = self.index.records
+        # Such as `data`, which each machine has in a place of its own.
+        self.own_places = {path for path, item in items.items() if leads_nowhere(item) and self.is_own_place(path)}
 
-    def prepare(self, content: bytes, mode: int, link: str = "") -> None:
-        """Write ``self.new``. A rename then puts it in place whole, and changes no other hard link."""
-        if os.path.lexists(self.new):
-            os.unlink(self.new)
-        if link:
-            os.symlink(link, self.new)
-            return
-        with open(self.new, "xb") as file:
-            os.fchmod(file.fileno(), mode)
-            file.write(content)
+    def is_own_place(self, path: str) -> bool:
+        return os.path.isdir(path) and not self.is_copied_link(path)
 
-    def save(self, path: str, content: bytes) -> None:
-        self.prepare(content, 0o600)
-        os.rename(self.new, path)
+    def is_copied_link(self, path: str) -> bool:
+        record = self.records.get(path)
+        if record is None or not os.path.islink(path) or record.fingerprint != fingerprint(path):
+            return False
+        return record.is_written or record.is_tracked or record.origin == UNRECORDED
 
-    def keep(self, path: str) -> None:
-        if not self.kept_in:
-            prefix = time.strftime("kept-%Y%m%d-%H%M%S-")
-            self.kept_in = os.path.relpath(tempfile.mkdtemp(prefix=prefix, dir=RECORDS))
-        target = os.path.join(self.kept_in, path)
-        os.makedirs(os.path.dirname(target), exist_ok=True)
-        os.rename(path, target)
-        self.kept.append(path)
+    def is_servers_link(self, path: str) -> bool:
+        return os.path.islink(path) and not self.is_copied_link(path)
 
-    def add_folder(self, path: str) -> None:
-        """Make a folder, unless something else has its place. A link to a volume thus outlasts an empty folder."""
-        for each in [*ancestors(path), path]:
-            if not os.path.lexists(each):
-                os.mkdir(each)
-            elif not is_real_folder(each):
+    def is_beyond_link(self, path: str) -> bool:
+        return any(os.path.islink(folder) or os.path.ismount(folder) for folder in ancestors(path))
+
+    def is_volume(self, path: str) -> bool:
+        return leads_out(path) and not self.is_copied_link(path)
+
+    def is_only_left_out(self, path: str) -> bool:
+        return self.notes.leave_out(path) or not self.own_places.isdisjoint(ancestors(path))
+
+    def run(self) -> None:
+        self.remove_gone()
+        if self.notes.mirror:
+            self.remove_others()
+        for item in self.items.values():
+            if item.path in self.own_places:
+                self.aside.named[NO_TARGET].append(item.path)
+            else:
+                self.add(item)
+        self.aside.named[LEFT_OVER] = list(filter(os.path.lexists, self.aside.named[LEFT_OVER]))
+
+    # What the copy lacks
+
+    def remove_gone(self) -> None:
+        gone = [path for path in self.records if path not in self.items and not self.is_only_left_out(path)]
+        # Without notes, a file that new rules leave out cannot be told from a deleted one.
+        has_new_rules = not self.notes.are_given and any(
+            os.path.basename(path) == ".gitignore" and not has(self.records.get(path), item.fingerprint)
+            for path, item in self.items.items()
+        )
+        for path in sorted(gone, reverse=True):  # a folder follows its contents
+            if has_new_rules or (self.notes.may_leave_out(path) and not self.records[path].is_tracked):
+                self.records[path] = self.records[path]._replace(origin=UNRECORDED, is_tracked=False)
+            self.remove(path, self.records[path])
+
+    def remove(self, path: str, record: Record) -> None:
+        present = fingerprint(path)
+        may_move = is_senders(record) and (record.is_written or not self.is_beyond_link(path))
+        if record.fingerprint == FOLDER:
+            if may_move and has_only_caches(path):
+                self.remove_folder(path)
+        elif may_move and present == record.fingerprint:
+            self.aside.keep(path, REMOVED)
+        elif present is not None:
+            self.aside.named[LEFT_OVER].append(path)
+            if not is_servers(record):  # it may be old code, so each job's log names it
                 return
+        del self.records[path]
 
-    def add_file(self, path: str, content: bytes, mode: int, link: str) -> None:
-        for each in ancestors(path):
-            if os.path.lexists(each) and not is_real_folder(each):
-                self.keep(each)
-            os.makedirs(each, exist_ok=True)
-        wanted, present = "link " + link if link else hashlib.sha256(content).hexdigest(), fingerprint(path)
-        # An equal file keeps its time, so that make builds nothing again.
-        if present != wanted or (not link and stat.S_IMODE(os.lstat(path).st_mode) != mode):
-            self.prepare(content, mode, link)
-            if os.path.lexists(path) and present not in (wanted, self.copied.get(path, wanted)):
-                self.keep(path)
-            os.rename(self.new, path)
-        self.copied[path] = wanted
-
-    def add(self, archive: tarfile.TarFile, member: tarfile.TarInfo, path: str) -> None:
-        if member.isdir():
-            self.add_folder(path)
-        elif member.issym() and os.path.isdir(path) and leads_nowhere(path, local_name(member.linkname)):
-            # Such as `data`, which each machine has in a place of its own.
-            say(f"The server's folder {path[-NAMED_CHARACTERS:]!r} stays, because the copy's link has no target here.")
-        elif member.issym():
-            self.add_file(path, b"", 0, local_name(member.linkname))
+    def remove_folder(self, path: str) -> None:
+        if os.listdir(path):
+            self.aside.keep(path, None)
         else:
-            stream = archive.extractfile(member)
-            assert stream is not None
-            self.add_file(path, stream.read(), member.mode & 0o755 | 0o600, "")
+            os.rmdir(path)
 
-    def finish(self, folder: str) -> None:
-        if self.kept:
-            names = ", ".join(repr(each[-NAMED_CHARACTERS:]) for each in self.kept[:NAMED_FILES])
-            more = f" and {len(self.kept) - NAMED_FILES} more" if len(self.kept) > NAMED_FILES else ""
-            say(f"The copy has replaced {names}{more}. The server's own version is kept in {folder}/{self.kept_in}")
-        self.save(self.index, json.dumps(self.copied).encode())
+    def remove_others(self) -> None:
+        """Move aside all that the sender lacks, apart from volumes."""
+        extra_folders, pending = [], [name for name in os.listdir(".") if name != RECORDS]
+        while pending:
+            path = pending.pop()
+            if self.outlasts_mirror(path):
+                continue
+            if is_real_folder(path) and os.access(path, os.R_OK | os.W_OK):
+                pending += [os.path.join(path, name) for name in os.listdir(path)]
+                if path not in self.items:
+                    extra_folders.append(path)
+            elif path not in self.items:
+                self.aside.keep(path, REMOVED)
+        for path in reversed(extra_folders):
+            with suppress(OSError):  # something in it has stayed
+                os.rmdir(path)
+
+    def outlasts_mirror(self, path: str) -> bool:
+        if path not in self.items and (self.notes.leave_out(path) or self.notes.may_leave_out(path)):
+            return True
+        return path in self.own_places or (self.is_volume(path) and not os.path.isfile(path))
+
+    # What the copy has
+
+    def add(self, item: Item) -> None:
+        path, last = item.path, self.records.get(item.path)
+        if not os.path.isdir(os.path.dirname(path) or "."):  # the server's file or link has stayed in a folder's place
+            self.give_way(item, last)
+            return
+        present = fingerprint(path)
+        is_tracked, is_written = path in self.notes.tracked, is_as_written(last, item.fingerprint)
+        record = Record(item.fingerprint, self.origin(last, present), is_tracked, is_written, item.mode)
+        if present == item.fingerprint:  # an equal file keeps its time, so that make builds nothing again
+            self.update_mode(item, last)
+            self.records[path] = record
+        elif self.copy_wins(item, present, last, record):
+            self.place(item, present, last, record._replace(is_written=True))
+        else:
+            self.give_way(item, last)
+            self.records[path] = record
+
+    def origin(self, last: "Record | None", present: "str | None") -> str:
+        if self.notes.mirror:
+            return COPY
+        if last is None:
+            return SERVER if present else COPY
+        return COPY if last.origin == UNRECORDED and not present else last.origin
+
+    def update_mode(self, item: Item, last: "Record | None") -> None:
+        """A chmod on the server stays, until the copy has one."""
+        is_due = self.notes.mirror or last is None or last.mode != item.mode
+        differs = item.mode and stat.S_IMODE(os.lstat(item.path).st_mode) != item.mode
+        if is_due and differs and not self.is_beyond_link(item.path):
+            write(item.path, item)
+
+    def copy_wins(self, item: Item, present: "str | None", last: "Record | None", record: Record) -> bool:
+        path = item.path
+        if present is None:
+            return True
+        if self.is_beyond_link(path):
+            return is_as_written(last, present)
+        if self.is_volume(path):
+            return False
+        if self.notes.mirror:
+            return True
+        if item.fingerprint == FOLDER and self.is_servers_link(path):
+            return False
+        if has(last, present) and present != FOLDER:
+            return True
+        if has(last, item.fingerprint):
+            return False
+        return is_senders(record) or has_only_caches(path)
+
+    def give_way(self, item: Item, last: "Record | None") -> None:
+        if item.fingerprint == FOLDER:  # the log names its files
+            return
+        if has(last, item.fingerprint):
+            self.aside.named[CHANGED].append(item.path)
+        else:
+            self.aside.put(item, OVERRULED)
+
+    def place(self, item: Item, present: "str | None", last: "Record | None", record: Record) -> None:
+        self.index.announce(item.path, record)
+        try:
+            if present is not None:
+                self.make_room(item, present, last)
+            if item.fingerprint == FOLDER:
+                os.mkdir(item.path)
+            else:
+                write(item.path, item)
+        except OSError as error:
+            if error.errno not in READ_ONLY or not self.is_beyond_link(item.path):
+                raise
+            if item.content or item.link:  # no one misses a .gitkeep
+                self.aside.put(item, UNWRITTEN)
+        else:
+            self.records[item.path] = record
+
+    def make_room(self, item: Item, present: str, last: "Record | None") -> None:
+        """Only a file that an earlier copy has written is left to be overwritten."""
+        if has_only_caches(item.path):
+            self.remove_folder(item.path)
+        elif present == FOLDER or not is_as_written(last, present):
+            self.aside.keep(item.path, REPLACED)
+        elif item.fingerprint == FOLDER:
+            self.aside.keep(item.path, REMOVED)
 
 
 def say(text: str) -> None:
@@ -162,22 +487,21 @@ def say(text: str) -> None:
 
 
 def unpack(archive_path: str, folder: str) -> None:
-    with tarfile.open(archive_path, "r:gz", encoding="utf-8") as archive:
-        members = checked_members(archive)
-        os.makedirs(folder, exist_ok=True)
-        os.chdir(folder)
-        unpacker = Unpacker()
-        try:
-            for member, path in members:
-                if path:
-                    unpacker.add(archive, member, path)
-        finally:
-            unpacker.finish(folder)
+    items, notes = read_archive(archive_path)
+    os.makedirs(folder, exist_ok=True)
+    os.chdir(folder)
+    merge = Merge(items, notes)
+    try:
+        merge.run()
+    finally:
+        merge.aside.report(folder)
+        merge.index.save()
 
 
 if __name__ == "__main__":
     try:
         unpack(sys.argv[1], sys.argv[2])
-    except (OSError, EOFError, ValueError, tarfile.TarError) as error:
+        os.sync()  # a file that a crash has emptied would count as changed on the server
+    except (OSError, EOFError, ValueError, TypeError, tarfile.TarError) as error:
         say(f"Could not copy the job's files to {sys.argv[2]}: {error}")
         sys.exit(1)

@@ -1,13 +1,13 @@
-"""A job's folder, from the member's packer to the guest's unpacker, on real file systems. git is the judge of .gitignore."""
+"""A job's folder with odd contents, from the member's packer to the guest's unpacker, and what each refuses."""
 
 import base64
+import gzip
 import io
 import os
 import random
 import subprocess
 import tarfile
-from contextlib import chdir
-from pathlib import Path
+import tracemalloc
 
 import pytest
 from hypothesis import given, settings
@@ -16,92 +16,52 @@ from hypothesis import strategies as st
 from jetbridge import limits
 from jetbridge.client.errors import ClientError
 from jetbridge.client.job_folder import pack
-from jetbridge.virt.in_guest.job_unpack import unpack
+from jetbridge.errors import Invalid
+from jetbridge.formats import job_archive
+from tests.unit.virt.job_folders import Link, copy, files, kept, leaves, unpack_into, write
 
 ODD_NAMES = ["a", "b", "-rf", "a b", " ", "...", "..a", "é", "e\u0301", "a\nb", "$(x)'\"", "a\\b", "\udcff", "x" * 255]
-
-
-class Link(str):
-    __slots__ = ()
 
 
 LINKS = st.sampled_from(["a", "..", "../outside", "../outside/a", "../../outside", "/missing", "\udcff"]).map(Link)
 NAMES = st.sampled_from(ODD_NAMES[:2]) | st.sampled_from(ODD_NAMES)  # so that two trees often meet
 ENTRIES = st.recursive(st.binary(max_size=2) | LINKS, lambda inner: st.dictionaries(NAMES, inner), max_leaves=6)
 TREES = st.dictionaries(NAMES, ENTRIES, max_size=4)
-PATTERNS = [
-    *("*", "!*/", "!*.py", "*.log", "!a.log", "data", "data/", "/data", "data/*", "data/**", "data/**/", "!data"),
-    *("!data/a.py", "**/src", "src/**/a.log", "!src/", "/*", "!/src", "[ab].py", "data\\", "[", "# a.py", "a.py  "),
-]
 
 
-def write(folder, tree):
-    folder.mkdir(parents=True, exist_ok=True)
-    for name, entry in tree.items():
-        if isinstance(entry, dict):
-            write(folder / name, entry)
-        elif isinstance(entry, Link):
-            (folder / name).symlink_to(entry)
-        else:
-            (folder / name).write_bytes(entry)
-    return folder
-
-
-def leaves(folder):
-    """Return each file's content and each link's target, by path. No link is followed."""
-    found = {}
-    for parent, folders, files in os.walk(folder):
-        for path in (Path(parent, name) for name in folders + files):
-            if path.is_symlink() or path.is_file():
-                found[str(path.relative_to(folder))] = os.readlink(path) if path.is_symlink() else path.read_bytes()
-    return found
-
-
-def kept(folder):
-    return {(path, entry) for each in folder.glob(".jetbridge/kept-*") for path, entry in leaves(each).items()}
-
-
-def unpack_into(folder, archive):
-    (file := folder.parent.with_name("archive")).write_bytes(archive)
-    with chdir(folder.parent):
-        unpack(str(file), folder.name)
-
-
-def copy(source, folder):
-    unpack_into(folder, base64.b64decode(pack(source).folder.archive))
-
-
-def packed_files(folder):
-    with tarfile.open(fileobj=io.BytesIO(base64.b64decode(pack(folder).folder.archive))) as archive:
-        return {each.name for each in archive if not each.isdir()}
-
-
-@settings(max_examples=40, derandomize=True, deadline=None, database=None)
-@given(TREES, TREES, TREES)
-def test_a_copy_arrives_whole_loses_nothing_and_stays_in_its_folder(tmp_path_factory, own, first, second):
+@settings(max_examples=25, derandomize=True, deadline=None, database=None)
+@given(TREES, TREES, TREES, st.booleans())
+def test_odd_names_links_and_changed_kinds_lose_nothing(tmp_path_factory, own, first, second, mirror):
     base = tmp_path_factory.mktemp("copy")
     outside = {"outside": {"a": b"private"}}
     laptop, home = write(base / "laptop", outside), write(base / "home", outside)
     folder = write(home / "code", own)
-    servers_own, sent = leaves(folder), {}
+    servers_own = leaves(folder)
     for number, tree in enumerate((first, second)):
         source = write(laptop / str(number), tree)
-        copy(source, folder)
+        copy(source, folder, mirror=mirror)
         present = leaves(folder)
-        # A link that leads out of the folder may give way to a folder of the server.
-        outward = {path for path, entry in leaves(source).items() if str(entry).startswith(("..", "/"))}
-        due = {
-            path: each for path, each in leaves(source).items() if not (path in outward and (folder / path).is_dir())
-        }
-        sent |= due
-        assert due.items() <= present.items()
-        assert sent.keys() <= present.keys() | dict(kept(folder)).keys()
-        assert all((folder / name).is_symlink() or (folder / name).exists() for name in tree)
-    # A file that equals the one in a copy is no longer the server's own.
-    assert servers_own.items() - leaves(laptop / "0").items() <= present.items() | kept(folder)
+        for path, entry in leaves(source).items() - present.items() - kept(folder, "sent"):
+            # Only the server's own link or folder can be in its way.
+            assert any(path == name or f"{path}/".startswith(f"{name}/") for name in own) or isinstance(entry, str)
+    assert servers_own.items() <= present.items() | kept(folder)
     assert b"private" not in present.values()
+    assert (home / "outside/a").read_bytes() == b"private"
+
+
+@settings(max_examples=30, derandomize=True, deadline=None, database=None)
+@given(TREES, TREES)
+def test_without_the_servers_links_a_copy_is_exact_and_stays_in_its_folder(tmp_path_factory, first, second):
+    base = tmp_path_factory.mktemp("copy")
+    home = write(base / "home", {"outside": {"a": b"private"}})
+    copy(write(base / "0", first), home / "code")
+    copy(source := write(base / "1", second), home / "code")
+    # A link that leads nowhere leaves a folder in its place.
+    places = tuple(f"{path}/" for path in leaves(source) if (home / "code" / path).is_dir())
+    assert {path: entry for path, entry in files(home / "code").items() if not f"{path}/".startswith(places)} == {
+        path: entry for path, entry in leaves(source).items() if f"{path}/" not in places
+    }
     assert (sorted(os.listdir(home)), leaves(home / "outside")) == (["code", "outside"], {"a": b"private"})
-    assert os.listdir(home / "outside") == ["a"]
 
 
 @pytest.mark.parametrize("target", ["/missing", "../datasets"])
@@ -111,26 +71,6 @@ def test_a_link_to_the_laptops_data_leaves_the_servers_data_in_place(tmp_path, c
     copy(write(tmp_path / "laptop", {"data": Link(target)}), folder)
     assert ((folder / "data/images").read_bytes(), kept(folder)) == (b"large", set())
     assert "'data' stays" in capfd.readouterr().out
-
-
-def test_only_a_file_that_changed_in_the_guest_is_kept_and_named(tmp_path, capfd):
-    source = write(tmp_path / "code", {"edited": b"1", "both": b"1", "same": b"1", "gone": b"1", "out": {}})
-    (source / "same").chmod(0o700)
-    folder = write(tmp_path / "home/code", {"out": Link("/mnt/volume")})
-    copy(source, folder)
-    write(folder, {"both": b"guest", "result": b"42"})
-    os.utime(folder / "same", (5, 5))
-    (write(source, {"edited": b"2", "both": b"2"}) / "gone").unlink()
-    assert capfd.readouterr().out == ""
-
-    copy(source, folder)
-    expected = {"edited": b"2", "both": b"2", "same": b"1", "gone": b"1", "result": b"42", "out": "/mnt/volume"}
-    assert expected.items() <= leaves(folder).items()
-    assert kept(folder) == {("both", b"guest")}
-    assert ((folder / "same").stat().st_mtime, (folder / "same").stat().st_mode & 0o777) == (5, 0o700)
-    note = capfd.readouterr().out
-    assert note.startswith("jetbridge: The copy has replaced 'both'.")
-    assert (folder.parent / note.split()[-1] / "both").read_bytes() == b"guest"
 
 
 def archive_of(*members):
@@ -172,26 +112,6 @@ def test_an_absolute_path_and_a_path_through_a_link_are_refused(tmp_path):
     assert os.listdir(home) == []
 
 
-def test_gitignore_leaves_out_what_git_does(tmp_path):
-    files = {"a.py": b"", "a.log": b"", "b.txt": b""}
-    write(tmp_path, {**files, "data": {**files, "src": files, "data": files}, "src": {**files, "data": files}})
-    environment = {"PATH": os.environ["PATH"], "GIT_CONFIG_NOSYSTEM": "1"}
-    subprocess.run(["git", "init", "-q", tmp_path], check=True, env=environment)
-    chance = random.Random(1)
-    for _ in range(40):
-        for folder, count in ((tmp_path, 3), (tmp_path / "src", 1)):
-            text = chance.choice(["", "\ufeff"]) + chance.choice(["\n", "\r\n"]).join(chance.sample(PATTERNS, count))
-            (folder / ".gitignore").write_bytes(text.encode())
-        listed = subprocess.check_output(["git", "ls-files", "-o", "--exclude-standard"], cwd=tmp_path, env=environment)
-        assert packed_files(tmp_path) == set(listed.decode().split())
-
-
-def test_a_subfolder_has_the_rules_of_its_repository(tmp_path):
-    files = {".env": b"secret", "a.py": b""}
-    write(tmp_path, {".git": {}, ".gitignore": b".env\nscratch/\n", "src": files, "scratch": files})
-    assert packed_files(tmp_path / "src") == {"a.py"}
-
-
 def refusal(folder):
     with pytest.raises(ClientError) as raised:
         pack(folder)
@@ -217,6 +137,7 @@ def test_what_cannot_be_copied_is_refused(tmp_path, monkeypatch):
     assert "whole home folder" in refusal(tmp_path / "home")
     assert "not a folder" in refusal(tmp_path / "home/ada/file")
     assert "No such file" in refusal(tmp_path / "missing")
+    assert "more than 200 levels deep" in refusal(write(tmp_path / "deep" / ("a/" * 201), {}).parents[200])
     assert "Rename it" in refusal(write(tmp_path / "a\nb", {}))
     assert "Save it as UTF-8" in refusal(write(tmp_path / "windows", {".gitignore": ".env\r\n".encode("utf-16")}))
 
@@ -227,3 +148,76 @@ def test_files_that_will_not_work_in_the_guest_are_named(tmp_path):
     packed = pack(tmp_path / "code/sub/..")
     assert (packed.folder.name, packed.files) == ("code", 3)
     assert [each.rpartition(": ")[2] for each in packed.warnings] == ["data", "pipe", "run.sh"]
+
+
+@pytest.mark.parametrize("first_line", [b"#!/usr/bin/env python3\r\n", b"\xef\xbb\xbf#!/usr/bin/env python3\n"])
+def test_a_script_that_linux_cannot_start_is_named(tmp_path, first_line):
+    write(tmp_path, {"train.py": first_line, "module.py": b"import os\r\n", "good": b"#!/bin/sh\ncat <<E\n\r\nE"})
+    assert [each.rpartition(": ")[2] for each in pack(tmp_path, program="python").warnings] == ["train.py"]
+
+
+def test_a_job_whose_own_program_has_crlf_is_refused(tmp_path):
+    with pytest.raises(ClientError, match=r"\./train.py has Windows line ends"):
+        pack(write(tmp_path, {"train.py": b"#!/usr/bin/env python3\r\n"}), program="./train.py")
+
+
+def tar_of(*sizes, name="f", **header):
+    """Return a tar file with that many zeros in each file."""
+    with (
+        tarfile.open(fileobj=(packed := io.BytesIO()), mode="w:gz", compresslevel=1) as archive,
+        open("/dev/zero", "rb") as zeros,
+    ):
+        for number, size in enumerate(sizes):
+            member = tarfile.TarInfo(f"{name}{number}")
+            member.size, member.pax_headers = size, header
+            archive.addfile(member, zeros)
+    return packed.getvalue()
+
+
+def changed(change):
+    return gzip.compress(change(gzip.decompress(tar_of(600, 600))))
+
+
+WRONG_ARCHIVES = {
+    "large": (lambda: tar_of(limits.JOB_FOLDER_CONTENT.maximum, 1), "more than 64 MiB"),
+    "deep": (lambda: tar_of(0, name="a/" * 1100), "200 levels deep"),
+    "long name": (lambda: tar_of(0, name="a" * 255), "that Linux allows"),
+    "large header": (lambda: tar_of(0, comment="a" * 2**22), "headers are too large"),
+    "gzip cut": (lambda: tar_of(600)[:-4], "cut short"),
+    "tar cut in a file": (lambda: changed(lambda tar: tar[:700]), "cut short"),
+    "tar cut between files": (lambda: changed(lambda tar: tar[:1536]), "cut short"),
+    "damaged header": (lambda: changed(lambda tar: tar[:1536] + b"x" + tar[1537:]), "cut short"),
+    "no tar": (lambda: gzip.compress(b"text"), "no tar file"),
+    "no gzip": (lambda: b"PK", "no tar file"),
+    "outside": (lambda: tar_of(0, name="../"), "must not have the path"),
+    "twice": (lambda: archive_of(*[("a", tarfile.REGTYPE, "")] * 2), "twice"),
+    "device": (lambda: archive_of(("a", tarfile.CHRTYPE, "")), "no file, folder or symbolic link"),
+}
+
+
+@pytest.mark.parametrize("case", WRONG_ARCHIVES)
+def test_the_service_refuses_a_wrong_archive_in_little_memory(case):
+    make, reason = WRONG_ARCHIVES[case]
+    archive = make()
+    tracemalloc.start()
+    try:
+        with pytest.raises(Invalid, match=reason):
+            job_archive.check(archive)
+        assert tracemalloc.get_traced_memory()[1] < 2**20
+    finally:
+        tracemalloc.stop()
+
+
+@pytest.mark.slow
+def test_the_service_takes_as_many_entries_as_the_client_packs_and_no_more(tmp_path):
+    most = limits.JOB_FOLDER_ENTRIES.maximum
+    job_archive.check(base64.b64decode(pack(write(tmp_path, dict.fromkeys(map(str, range(most)), b""))).folder.archive))
+    with pytest.raises(Invalid, match="more than 20,000 files"):
+        job_archive.check(tar_of(*[0] * (most + 1)))
+
+
+def test_the_service_takes_an_empty_archive_and_one_that_tar_makes(tmp_path):
+    job_archive.check(gzip.compress(bytes(1024)))
+    write(tmp_path, {"a/" + "é" * 100: b"1", "link": Link("a")})
+    for form in ("gnu", "posix"):
+        job_archive.check(subprocess.check_output(["tar", "-czf", "-", f"--format={form}", "."], cwd=tmp_path))
