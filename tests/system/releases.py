@@ -17,7 +17,16 @@ from tests.system.moves import Guest
 
 FIRST, SECOND, THIRD = (Path(__file__).parents[1] / f"data/{name}-release" for name in ("first", "second", "third"))
 FOURTH, FIFTH, SIXTH = (FIRST.with_name(f"{name}-release") for name in ("fourth", "fifth", "sixth"))
-REVISIONS = {FIRST: "0012", SECOND: "0022", THIRD: "0040", FOURTH: "0054", FIFTH: "0068", SIXTH: "0075"}
+SEVENTH = FIRST.with_name("seventh-release")
+REVISIONS = {
+    FIRST: "0012",
+    SECOND: "0022",
+    THIRD: "0040",
+    FOURTH: "0054",
+    FIFTH: "0068",
+    SIXTH: "0075",
+    SEVENTH: "0083",
+}
 
 
 def restore(cloud, data):

@@ -53,7 +53,7 @@ def test_a_notice_names_the_removed_colleague_who_caused_it(site):
 
 @pytest.mark.parametrize(
     "release",
-    [pytest.param(each, marks=() if each == releases.SIXTH else pytest.mark.slow) for each in releases.REVISIONS],
+    [pytest.param(each, marks=() if each == releases.SEVENTH else pytest.mark.slow) for each in releases.REVISIONS],
     ids=lambda folder: folder.name,
 )
 def test_the_owners_in_a_releases_data_keep_their_names_after_they_leave(tmp_path, release):

@@ -22,7 +22,7 @@ from tests.system.conftest import on_every_database
 from tests.system.firmware import boot, change_firmware, firmware
 from tests.system.jobs import Jobs
 from tests.system.moves import Guest, check_agreement
-from tests.system.releases import FIFTH, FOURTH, SIXTH, restore
+from tests.system.releases import FIFTH, FOURTH, SEVENTH, SIXTH, restore
 from tests.system.sending import Sending
 from tests.system.teams import Teams, with_users
 from tests.system.volumes import GPU, Volume
@@ -37,11 +37,12 @@ FOURTH_STATUSES = {
 }
 FIFTH_STATUSES = FOURTH_STATUSES | dict.fromkeys(("notebook", "42", "web 1", "limited"), "ACTIVE")
 STATUSES = {FOURTH: FOURTH_STATUSES, FIFTH: FIFTH_STATUSES, SIXTH: FIFTH_STATUSES | {"job": "SHUTOFF"}}
-GPU_FIRMWARE = {FOURTH: "bios", FIFTH: "uefi", SIXTH: "uefi"}
+STATUSES[SEVENTH] = STATUSES[SIXTH] | {"copied": "SHUTOFF"}
+GPU_FIRMWARE = {FOURTH: "bios", FIFTH: "uefi", SIXTH: "uefi", SEVENTH: "uefi"}
 """What each release gave a GPU server whose image boots both ways."""
-each_release = pytest.mark.parametrize("release", [FOURTH, FIFTH, SIXTH], ids=lambda folder: folder.name)
-since_the_fifth = pytest.mark.parametrize("release", [FIFTH, SIXTH], ids=lambda folder: folder.name)
-SLOW_BUT_THE_LAST = [*(pytest.param(each, marks=pytest.mark.slow) for each in (FOURTH, FIFTH)), SIXTH]
+each_release = pytest.mark.parametrize("release", [FOURTH, FIFTH, SIXTH, SEVENTH], ids=lambda folder: folder.name)
+since_the_fifth = pytest.mark.parametrize("release", [FIFTH, SIXTH, SEVENTH], ids=lambda folder: folder.name)
+SLOW_BUT_THE_LAST = [*(pytest.param(each, marks=pytest.mark.slow) for each in (FOURTH, FIFTH, SIXTH)), SEVENTH]
 
 
 def stored_cloud(folder, release, database=None):
@@ -197,3 +198,13 @@ def test_the_sixth_releases_job_choices_and_prepared_image_hold(tmp_path, reques
     assert site.ok("GET", "/jetbridge/v1/holders", user="bo")["hides_names"] is False
     images = site.ok("GET", "/jetbridge/v1/launch-options", user="ana")["images"]
     assert [each["prepared"]["driver"] for each in images if each["name"] == "prepared"] == ["595.45.04"]
+
+
+@pytest.mark.slow
+def test_the_seventh_releases_job_with_a_folder_and_its_card_error_hold(tmp_path, request):
+    guests = start(cloud := stored_cloud(tmp_path, SEVENTH), request)
+    site = Jobs(cloud)
+    job = site.job(guests["copied"].id)
+    assert (job["state"], job["log"], job["folder"]) == ("succeeded", "trained\n", None)
+    [card] = site.ok("GET", "/jetbridge/v1/device-errors")["cards"]
+    assert [(error["user"], error["xid"]) for error in card["errors"]] == [("ana", 79)]

@@ -1,7 +1,10 @@
 """The operations that a release left waiting or unfinished continue after the upgrade."""
 
+import base64
+import io
 import re
 import shutil
+import tarfile
 from datetime import datetime
 from pathlib import Path
 
@@ -10,12 +13,13 @@ import pytest
 from jetbridge.db.clock import utcnow
 from tests.system import drives
 from tests.system.cloud import Cloud
-from tests.system.jobs import job_path, print_result, runs
+from tests.system.jobs import folder_on_drive, job_path, print_result, runs
 from tests.system.moves import Guest, check_agreement
 from tests.system.releases import restore
 
 DATA = Path(__file__).parents[1] / "data"
 FOURTH, FIFTH, SIXTH = (DATA / f"{name}-release-operations" for name in ("fourth", "fifth", "sixth"))
+SEVENTH = DATA / "seventh-release-operations"
 TIME = re.compile(r"(?<=')\d{4}-\d\d-\d\d \d\d:\d\d:\d\d")
 LEFT_BY_ALL = {
     "spawning": ("claim-and-start", "spawn"),
@@ -36,7 +40,7 @@ LEFT = {
         "rebuilding": ("rebuild", "swap-disks"),
     },
 }
-LEFT[SIXTH] = LEFT[FIFTH] | {"queued-job": ("claim-and-start", "wait")}
+LEFT[SIXTH] = LEFT[SEVENTH] = LEFT[FIFTH] | {"queued-job": ("claim-and-start", "wait")}
 UNFINISHED = """
     SELECT display_name, kind, step FROM builds JOIN instances ON uuid = instance_uuid
     WHERE state NOT IN ('done', 'failed')
@@ -88,7 +92,9 @@ def test_waiting_and_unfinished_operations_continue(tmp_path, request):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("release", "waiting"), [(FIFTH, 3), (SIXTH, 4)], ids=["fifth", "sixth"])
+@pytest.mark.parametrize(
+    ("release", "waiting"), [(FIFTH, 3), (SIXTH, 4), (SEVENTH, 4)], ids=["fifth", "sixth", "seventh"]
+)
 def test_unshelves_a_rebuild_and_a_larger_disk_continue_too(tmp_path, release, waiting, request):
     cloud, guests = continued(release, tmp_path, request)
     for name in ("downloading", "unshelving", "growing", "rebuilding"):
@@ -123,3 +129,23 @@ def test_a_running_job_ends_with_its_result_and_a_queued_one_gets_its_turn(tmp_p
     assert (job(running)["state"], job(running)["log"]) == ("succeeded", "saved\n")
     assert runs(cloud) == {job(queued)["id"]: 1}  # the recording has no journal, so any run of the other would be new
     check_agreement(cloud)
+
+
+@pytest.mark.slow
+def test_a_queued_job_gets_its_folder_and_its_stated_duration(tmp_path, request):
+    cloud, guests = continued(SEVENTH, tmp_path, request)
+    running, queued = guests["running-job"], guests["queued-job"]
+
+    def job(guest):
+        return cloud.client.get(cloud.url + job_path(guest.id)).json()["job"]
+
+    for name in ("waiting-start", "waiting-unshelve", "waiting-create"):
+        cloud.delete(guests[name].id)
+        cloud.wait_gone(guests[name].id)
+    print_result(running.disk.with_name("console.log"), job(running)["id"], "exited 0", b"saved\n")
+    cloud.until(lambda: job(queued)["state"] == "running", "the queued job runs")
+    assert (job(running)["state"], job(running)["log"]) == ("succeeded", "saved\n")
+    with tarfile.open(fileobj=io.BytesIO(base64.b64decode(folder_on_drive(cloud, queued.id).archive))) as archive:
+        assert archive.extractfile("train.py").read() == b"print('queued')\n"
+    deadline = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{queued.id}/deadline").json()
+    assert deadline["duration_seconds"] == 7200
