@@ -155,7 +155,7 @@ class Server:
     hardware_version: int = ORIGINAL
     rescue_image: str | None = None
     login_offer: LoginOffer | None = None
-    time_limit_seconds: int | None = None  # set by an administrator, beside that of its flavor
+    time_limit_seconds: int | None = None  # set by an administrator, in place of its flavor's
     detached_volumes: tuple[str, ...] = ()  # while its host was down, so that its guest may still have them
     recipe_report: RecipeReport | None = None
     job: ServerJob | None = None  # its latest

@@ -1,6 +1,6 @@
 """The time for which a server may hold its devices: by its flavor, by an administrator, or as a member has stated.
 
-The shortest of these limits applies. A stated duration holds for one turn, and the other two for every turn.
+An administrator's limit replaces the flavor's, and both hold for every turn. A stated duration can shorten one turn.
 """
 
 from __future__ import annotations
@@ -60,8 +60,8 @@ def has_limit(server: Server) -> bool:
 
 
 def admins_limit(flavor: Flavor, own_limit: int | None) -> int | None:
-    """Return the shorter of the flavor's limit and the one that an administrator has given the server."""
-    return min(filter(None, (limit_seconds(flavor), own_limit)), default=None)
+    """Return the limit that an administrator has given the server, or else its flavor's."""
+    return own_limit or limit_seconds(flavor)
 
 
 def parse_stated(text: str) -> int:
@@ -84,7 +84,7 @@ def stated_seconds(text: str | None, flavor: Flavor, own_limit: int | None = Non
 
 
 def name_of_limit(flavor: Flavor, own_limit: int | None) -> str:
-    if own_limit == admins_limit(flavor, own_limit):
+    if own_limit:
         return "the time limit that an administrator has given the server"
     return f"the {LIMIT_KEY} of flavor {flavor.name}"
 
@@ -98,7 +98,7 @@ class Timer:
     extended_for: str | None = None
     """The flavorid for which the extension was granted. Under any other flavor it ends at that flavor's maximum."""
     own_limit: int | None = None
-    """The seconds that an administrator has set for this server. The shorter limit applies, and only they can extend."""
+    """The seconds that an administrator has set for this server. Only an administrator can extend them."""
     stated: int | None = None
     """The seconds from ``started_at`` that a member has stated for this turn, with their extensions."""
 

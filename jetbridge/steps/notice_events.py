@@ -18,7 +18,7 @@ from jetbridge.model.new_values import new_value
 from jetbridge.model.notice import MIN_LEAD, NEVER_SEEN, Kind, for_owner
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
-from jetbridge.model.time_limit import has_limit, limit_seconds
+from jetbridge.model.time_limit import admins_limit, has_limit
 from jetbridge.model.workflow import WAIT_EVENT, WORKFLOWS, Details, Workflow, is_deleting
 from jetbridge.sentences import Sentence
 from jetbridge.steps import joint_notices, stop_warnings
@@ -159,7 +159,8 @@ def _has_waited(conn: Connection, server: Server, details: Details) -> bool:
 
 
 def _has_long_limit(server: Server) -> bool:
-    return (server.stated_seconds or limit_seconds(server.flavor) or 0) > MIN_LEAD.total_seconds()
+    seconds = server.stated_seconds or admins_limit(server.flavor, server.time_limit_seconds) or 0
+    return seconds > MIN_LEAD.total_seconds()
 
 
 def _started(conn: Connection, server: Server, details: Details, now: datetime) -> None:

@@ -290,6 +290,17 @@ def test_an_admins_limit_releases_an_existing_server_in_every_period_and_with_an
     assert hours_left(teams, server) == 24
 
 
+def test_an_admins_limit_replaces_a_shorter_one_of_the_flavor_and_its_removal_leaves_a_turn(teams):
+    server = teams.boot("one-month")["id"]
+    set_limit(teams, server, "7d").raise_for_status()
+    assert hours_left(teams, server) == 7 * 24
+    assert status_after_hours(teams, server, 48) == "ACTIVE"
+    teams.cloud.execute_sql("UPDATE time_limits SET started_at = :at", at=utcnow() - timedelta(hours=48))
+    assert hours_left(teams, server) == 5 * 24
+    set_limit(teams, server, None).raise_for_status()
+    assert hours_left(teams, server) == 24
+
+
 def test_the_command_sets_and_removes_a_servers_own_limit(teams):
     server = teams.boot("one")["id"]
     command = ["deadline", server, "--url", teams.cloud.url, "--user", "admin", "--password", "secret", "--limit"]

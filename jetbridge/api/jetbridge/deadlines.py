@@ -111,8 +111,8 @@ def set_duration(key: str, body: Duration, call: ComputeCall) -> DeadlineView:
 def set_limit(key: str, body: OwnLimit, call: ComputeCall) -> DeadlineView:
     """Give the server its own time limit, such as ``8h``. Null removes it.
 
-    It counts from now, and from each later claim of the devices. The server then has the field
-    ``jetbridge:time_limit_seconds``.
+    It replaces the flavor's, and counts from now and from each later claim of the devices. The server then has the
+    field ``jetbridge:time_limit_seconds``.
     """
     uuid, context = find_server(call.services, call.context, key).uuid, call.context
     seconds = None if body.limit is None else parse_duration(body.limit)
@@ -159,7 +159,15 @@ def _replacing(old: Timer | None, server: Server, own_limit: int | None, now: da
     """Return the timer under another limit of the server's own. A stated duration keeps its end."""
     if own_limit is not None:
         return Timer(now, own_limit=own_limit).stating(old.stated_deadline if old else None)
-    return replace(old, own_limit=None) if old and (old.stated or limit_seconds(server.flavor)) else None
+    if old is None or not (old.stated or limit_seconds(server.flavor)):
+        return None
+    new = replace(old, own_limit=None)
+    before, after = old.admins_deadline(server.flavor), new.admins_deadline(server.flavor)
+    if before is None or after is None or after >= before:
+        return new
+    # The flavor's shorter limit may have passed already. It counts from now, so that the owner is warned.
+    restarted = replace(new, started_at=min(now, old.started_at + (before - after)))
+    return restarted.stating(old.stated_deadline)
 
 
 def _extend(call: Call, uuid: str, seconds: int) -> DeadlineView:

@@ -60,7 +60,7 @@ def deadline(
 
     A waiting request keeps its place with --for, and may start sooner.
 
-    A limit from --limit also applies to each later turn, with any flavor.
+    A limit from --limit replaces the flavor's, also in each later turn.
 
     [bold]Examples[/bold]
 
@@ -94,6 +94,7 @@ def deadline(
     else:
         _print_table(client, [view], empty=f"no time limit is running for server {server}")
         _print_notes(view, argument)
+        _note_earlier_duration(view, argument)
 
 
 def _list_all(client: Client, as_json: bool) -> None:
@@ -180,6 +181,16 @@ def _print_table(client: Client, found: list[DeadlineView], *, empty: str) -> No
     ]
     columns = ("SERVER", "DEADLINE", "LEFT", "EXTENDABLE UNTIL", "ID")
     print_with_owners(client, columns, rows, [row[-1] for row in rows], empty=empty, optional=("ID",))
+
+
+def _note_earlier_duration(view: DeadlineView, argument: str) -> None:
+    from jetbridge.cli.shared.output import note
+    from jetbridge.model.time_limit import format_duration
+
+    own = view["own_limit_seconds"]
+    if own and view["duration_seconds"] and view["latest"] != view["deadline"]:
+        command = f"jetbridge deadline {argument} --for none"
+        note(f"the stated duration ends this turn before its limit of {format_duration(own)}. `{command}` drops it")
 
 
 def _print_notes(view: DeadlineView, argument: str | None) -> None:
