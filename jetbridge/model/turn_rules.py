@@ -12,7 +12,7 @@ from jetbridge.model.idle import WARNING_KEY, WHEN_KEY
 from jetbridge.model.load import IDLE_KEY, reports_load
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
-from jetbridge.model.time_limit import LIMIT_KEY, MAX_KEY, has_limit
+from jetbridge.model.time_limit import LIMIT_KEY, MAX_KEY, has_limit, parse_duration
 from jetbridge.model.waiting import WAIT_KEY
 from jetbridge.views.flavors import TurnRules
 
@@ -74,6 +74,21 @@ def with_values(flavor: Flavor, values: Mapping[str, str | None]) -> Flavor:
         else:
             keys[RULES[rule][0]] = value
     return with_keys(flavor, keys)
+
+
+def own_rules(larger: Flavor, base: Flavor, values: Mapping[str, str | None]) -> dict[str, str | None]:
+    """Return the rules that a larger flavor keeps when its base gets these values: those in which the two differ."""
+    own = {}
+    for rule, value in values.items():
+        present = larger.extra_specs.get(RULES[rule][0])
+        if _seconds(present) not in (_seconds(base.extra_specs.get(RULES[rule][0])), _seconds(value)):
+            own[rule] = present
+    return own
+
+
+def _seconds(value: str | None) -> int | str | None:
+    """Make 2h equal to 120m. A wait of 0 is no duration, and stays text."""
+    return value and (parse_duration(value) or value)
 
 
 def for_server(server: Server, keys: Mapping[str, str], *, has_drive: bool) -> tuple[Flavor, list[Exemption]]:

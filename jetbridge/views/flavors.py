@@ -90,10 +90,18 @@ class FlavorRules(TypedDict):
     rules: TurnRules
 
 
+class KeptRule(TypedDict):
+    flavor: str
+    rule: str
+    value: str | None
+
+
 class FlavorRulesChange(FlavorRules):
     """``servers`` get the rules. ``differing`` counts those whose limits stay unlike the flavor's."""
 
     servers: list[ServerRules]
     differing: int
     larger: list[str]
-    """The flavors with more of the same cards, which get the same change."""
+    """The flavors with more of the same cards, which get the change."""
+    kept: list[KeptRule]
+    """The rules in which such a flavor already differed. They stay."""

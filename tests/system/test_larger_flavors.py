@@ -60,3 +60,21 @@ def test_an_earlier_installation_gets_them_with_its_rules_and_later_rules_reach_
     change = site.ok("PATCH", f"/jetbridge/v1/flavors/{single}/rules", {"time_limit": "2h", "existing": True})
     assert change["larger"] == [double]
     assert [(each["name"], each["rules"]["time_limit"]) for each in change["servers"]] == [("pair", "2h")]
+
+
+def test_a_larger_flavor_keeps_the_rules_in_which_it_differs(start):
+    site = start(4)
+    single, double, quadruple = sorted(site.flavors)
+
+    def change(flavor, **rules):
+        return site.ok("PATCH", f"/jetbridge/v1/flavors/{flavor}/rules", rules)
+
+    change(quadruple, time_limit="2d", wait="3d")
+    result = change(single, time_limit="8h", wait=None, idle_limit="2h")
+    assert [(kept["flavor"], kept["rule"], kept["value"]) for kept in result["kept"]] == [
+        (quadruple, "wait", "3d"),
+        (quadruple, "time_limit", "2d"),
+    ]
+    assert change(double)["rules"] == {"wait": None, "time_limit": "8h", "idle_limit": "2h"}
+    assert change(quadruple)["rules"] == {"wait": "3d", "time_limit": "2d", "idle_limit": "2h"}
+    assert change(single, time_limit="4h")["larger"] == [double]

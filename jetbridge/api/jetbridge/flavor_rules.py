@@ -36,12 +36,13 @@ from jetbridge.model.turn_rules import (
     PendingRules,
     changes_running_limit,
     keys_of,
+    own_rules,
     values_of,
     with_values,
 )
 from jetbridge.quota import objects
 from jetbridge.steps import joint_notices, turn_rules, workflows
-from jetbridge.views.flavors import FlavorRulesChange, ServerRules, TurnRules
+from jetbridge.views.flavors import FlavorRulesChange, KeptRule, ServerRules, TurnRules
 
 logger = logging.getLogger(__name__)
 
@@ -57,6 +58,8 @@ _EXEMPTIONS = {
     Exemption.PASSED_DRIVE: f"It does not get the time limit: shelving would take away its passed drive. {_RELEASE_INSTEAD}",
     Exemption.NO_REPORTER: "It does not get the idle limit: it was built without the load reporter.",
 }
+
+_Values = dict[str, str | None]
 
 router = APIRouter(prefix=PREFIX)
 
@@ -77,7 +80,8 @@ class Rules(Body):
 def change(key: Line, body: Rules, call: ComputeCall, names: NamesOf) -> FlavorRulesChange:
     """Set the ``wait``, ``time_limit`` or ``idle_limit`` of a flavor, given by name or id. Null removes a rule.
 
-    The change also reaches its ``larger`` flavors, which are named NAME.x2, NAME.x4 and NAME.x8.
+    The change also reaches its ``larger`` flavors, which are named NAME.x2, NAME.x4 and NAME.x8. A rule in
+    which one of them already differs is ``kept``.
     With ``existing``, its ``servers`` get the flavor's rules from their next start. Each is listed with its resulting
     ``rules``, the ``present_rules`` that last until then, what happens ``at_deadline``, and its ``exemptions``.
     Otherwise ``differing`` counts the servers whose limits stay unlike the flavor's. ``dry_run`` changes nothing.
@@ -88,16 +92,18 @@ def change(key: Line, body: Rules, call: ComputeCall, names: NamesOf) -> FlavorR
 
     def work(conn: Connection) -> tuple[FlavorRulesChange, list[str]]:
         named, *larger = _find_with_larger(conn, key)
+        reached, kept = _reach(named, larger, values)
         view: FlavorRulesChange = {
             "flavor": {"id": named.flavorid, "name": named.name},
             "rules": values_of(with_values(named, values)),
-            "larger": [each.name for each in larger],
+            "larger": [flavor.name for flavor, _ in reached[1:]],
+            "kept": kept,
             "servers": [],
             "differing": 0,
         }
         without_gpus, changed = [], []
-        for before in (named, *larger):
-            flavor = _checked(call, before, with_values(before, values))
+        for before, shared in reached:
+            flavor = _checked(call, before, with_values(before, shared))
             found = servers.find(conn, ServerFilter(flavorid=flavor.flavorid))
             if not body.dry_run:
                 changed += _store(conn, before, flavor, found if body.existing else ())
@@ -127,6 +133,21 @@ def _find_with_larger(conn: Connection, key: str) -> list[Flavor]:
     if not matches:
         raise NotFound(f"Flavor {key!r} could not be found. `openstack flavor list --all` shows the flavors.")
     return [matches[0], *(each for name in larger_names(matches[0].name) for each in known if each.name == name)]
+
+
+def _reach(
+    named: Flavor, larger: Sequence[Flavor], values: _Values
+) -> tuple[list[tuple[Flavor, _Values]], list[KeptRule]]:
+    """Return each flavor that gets a part of the change, with that part, and the rules that larger flavors keep."""
+    reached = [(named, values)]
+    kept: list[KeptRule] = []
+    for flavor in larger:
+        own = own_rules(flavor, named, values)
+        kept += [{"flavor": flavor.name, "rule": rule, "value": value} for rule, value in own.items()]
+        shared = {rule: value for rule, value in values.items() if rule not in own}
+        if shared or not own:
+            reached.append((flavor, shared))
+    return reached, kept
 
 
 def _checked(call: Call, before: Flavor, after: Flavor) -> Flavor:

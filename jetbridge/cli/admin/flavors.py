@@ -17,7 +17,7 @@ from jetbridge.client.api import Client
 from jetbridge.reasons import counted
 
 if TYPE_CHECKING:
-    from jetbridge.views.flavors import FlavorRules, ServerRules
+    from jetbridge.views.flavors import FlavorRules, KeptRule, ServerRules
 
 flavor = typer.Typer(
     no_args_is_help=True,
@@ -89,7 +89,8 @@ def rules(
 
     A duration is written as 90m, 8h or 2d, and `none` removes a rule. The
     wait applies to every later request. The limits apply to new servers.
-    A change also reaches the flavors for more cards, such as gpu.A100.x2.
+    A change also reaches the flavors for more cards, such as gpu.A100.x2,
+    unless they have their own value for that rule.
 
     --existing lists the flavor's servers and what a deadline does to each,
     and asks before it changes them. No server is stopped now: a running
@@ -118,6 +119,7 @@ def rules(
             if change["servers"]:
                 confirm(yes, "nothing was changed", "Give these servers the rules from their next start?")
             change = client.flavors.set_rules(name, values, existing=existing)
+        _note_kept(change["kept"])
         result, differing, larger = change, change["differing"], change["larger"]
     else:
         result, differing, larger = _present_rules(client, name), 0, []
@@ -134,6 +136,12 @@ def rules(
         queued = client.queue.list()
         if waiting := sum(one["flavor"] in (result["flavor"]["name"], *larger) for one in queued):
             note(f"the wait stays as it was for {counted(waiting, 'request')} in `jetbridge queue`")
+
+
+def _note_kept(kept: list[KeptRule]) -> None:
+    for rule in kept:
+        name, flavor = rule["rule"].replace("_", " "), cell(rule["flavor"])
+        note(f"flavor {flavor} keeps its own {name}: {cell(rule['value'] or 'none')}. Name that flavor to change it")
 
 
 def _present_rules(client: Client, name: str) -> FlavorRules:

@@ -1,6 +1,6 @@
 // The dialogs that set a flavor's rules for turns, and give them to its servers.
 
-import { changeButton, checkbox, dialog, field } from "../components/forms.js";
+import { changeButton, checkbox, dialog, field, message } from "../components/forms.js";
 import { refreshAll } from "../components/live.js";
 import { ofOwner } from "../components/owners.js";
 import { hint, table, withCommands } from "../components/ui.js";
@@ -27,12 +27,15 @@ const ENDINGS = {
 /** @param {Named & {extra_specs: Record<string, string>}} flavor */
 export function rulesButton({ id, name, extra_specs }) {
   const path = url(OURS, "flavors", id, "rules");
+  /** @param {string} rule */
+  const present = (rule) => extra_specs[`jetbridge:${rule}`] ?? "";
   const fields = () => [
     RULES.map((rule) => {
-      const value = extra_specs[`jetbridge:${rule.name}`] ?? "";
+      const value = present(rule.name);
       return field(rule.label, h("input", { name: rule.name, value, placeholder: rule.example }), rule.help);
     }),
-    !/\.x[248]$/.test(name) && h("p", "", `The rules also go to ${name}.x2, .x4 and .x8, if those flavors exist.`),
+    !/\.x[248]$/.test(name) &&
+      h("p", "", `A change also goes to ${name}.x2, .x4 and .x8, unless they have their own value.`),
     checkbox("existing", "Also for existing servers, from their next start. You see them first."),
   ];
   return changeButton(
@@ -40,14 +43,26 @@ export function rulesButton({ id, name, extra_specs }) {
     name,
     fields,
     async (values) => {
-      const rules = Object.fromEntries(RULES.map((rule) => [rule.name, values[rule.name].trim() || null]));
-      if (!values.existing) return send("PATCH", path, rules);
+      const changed = RULES.filter((rule) => values[rule.name].trim() !== present(rule.name));
+      const rules = Object.fromEntries(changed.map((rule) => [rule.name, values[rule.name].trim() || null]));
+      if (!values.existing) return send("PATCH", path, rules).then(reportKept);
       const { servers } = await send("PATCH", path, { ...rules, existing: true, dry_run: true });
-      const apply = () => send("PATCH", path, { ...rules, existing: true }).then(refreshAll);
+      const apply = () =>
+        send("PATCH", path, { ...rules, existing: true })
+          .then(reportKept)
+          .then(refreshAll);
       return servers.length ? dialog(`Existing servers: ${name}`, preview(servers), "Apply", apply) : apply();
     },
     "Save",
   );
+}
+
+/** @param {FlavorRulesChange} change */
+function reportKept({ kept }) {
+  if (!kept.length) return;
+  const labels = Object.fromEntries(RULES.map((rule) => [rule.name, rule.label]));
+  const rows = kept.map(({ flavor, rule, value }) => [flavor, labels[rule], value ?? "None"]);
+  message("Larger flavors keep their own rules", table(["Flavor", "Rule", "Stays at"], rows));
 }
 
 /** @param {string | null} present @param {string | null} coming */
