@@ -16,8 +16,16 @@ class QuotaView(TypedDict):
     """False for a class of devices that no host reports."""
 
 
+class RequestOverLimit(TypedDict):
+    id: str
+    name: str
+    project: str
+
+
 class QuotaList(TypedDict):
     quotas: list[QuotaView]
+    waiting_over_limit: list[RequestOverLimit]
+    """Servers that joined the queue under a higher limit, and still start. The defaults list them after a change."""
 
 
 class ProjectQuotas(QuotaList):

@@ -8,8 +8,10 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.model.user import stable_id
 from tests.servers.ports import free_port
-from tests.system.cloud import T4, fleet, host, running
+from tests.system.cloud import T4, fleet, gpu, host, running
 from tests.system.conftest import SEPARATE
+from tests.system.notices import Notices
+from tests.system.queues import WAIT, gpus
 from tests.system.quotas import FLAVORS, FLEET, T4_CLASS, T4S, refusal
 from tests.system.teams import VISION, Teams, with_users
 
@@ -191,3 +193,39 @@ def test_fifty_requests_through_two_api_processes_get_exactly_four_gpus(launch):
     teams.limit("admin", GPU=4)
     check_fifty_requests(teams, [cloud.url, f"http://127.0.0.1:{port}"])
     assert teams.ok("GET", "/jetbridge/v1/usage")["total_hours"] > 0
+
+
+@pytest.mark.parametrize(
+    ("path", "key", "resource"),
+    [
+        ("/compute/v2.1/os-quota-sets", "quota_set", "instances"),
+        ("/volume/v3/os-quota-sets", "quota_set", "volumes"),
+        ("/network/v2.0/quotas", "quota", "port"),
+    ],
+)
+def test_openstacks_routes_take_a_projects_name_and_refuse_a_misspelt_one(teams, path, key, resource):
+    url, body = teams.cloud.url + path, {key: {resource: 3}}
+    teams.ok("PUT", f"{url}/vision", body)
+    assert [teams.ok("GET", f"{url}/{project}")[key][resource] for project in (VISION, "vision")] == [3, 3]
+    refused = teams.send("PUT", f"{url}/visoin", body)
+    assert (refused.status_code, "visoin" in refused.text) == (400, True)
+    teams.ok("PUT", f"{url}/{'0' * 32}", body)
+    assert teams.send("DELETE", f"{url}/vision").is_success
+    assert teams.ok("GET", f"{url}/{VISION}")[key][resource] != 3
+
+
+def test_a_users_limit_can_be_set_by_name(teams):
+    teams.ok("PUT", "/os-quota-sets/vision?user_id=ana", {"quota_set": {"instances": 1}})
+    assert teams.ok("GET", f"/os-quota-sets/{VISION}?user_id={stable_id('user', 'ana')}")["quota_set"]["instances"] == 1
+
+
+@pytest.mark.parametrize("target", ["vision", "--default"])
+def test_a_lowered_limit_names_the_requests_that_still_start(launch, tmp_path, capsys, target):
+    site = Notices(launch(fleet(host("h1", [gpu(1)])), with_users(tmp_path)))
+    flavor = site.flavor(gpus(1) | WAIT)
+    site.run(flavor, "bo")
+    waiter = site.join(flavor, "ana")
+    login = ["--url", site.cloud.url, "--user", "admin", "--password", "secret"]
+    for limit in (1, 0):
+        assert run(["quota", "set", target, f"GPU={limit}", *login]) == 0
+        assert (f"jetbridge stop {waiter}" in " ".join(capsys.readouterr().err.split())) == (limit == 0)

@@ -12,6 +12,7 @@ from pydantic import BeforeValidator, ConfigDict, Field
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.fields import MAX_INT, Body, Line, _no_boolean
 from jetbridge.api.policy import needs
+from jetbridge.api.quota_owners import ProjectId, UserId
 from jetbridge.api.validation import shorten
 from jetbridge.db import quota_usage
 from jetbridge.db import quotas as db
@@ -65,20 +66,20 @@ def used_by(conn: Connection, project_id: str, user_id: str | None = None) -> Co
     return used
 
 
-@router.get("/os-quota-sets/{project_id}", dependencies=[needs(f"{RULE}:show")])
-def show(project_id: Line, call: ComputeCall, user_id: Line | None = None) -> dict[str, Any]:
+@router.get("/os-quota-sets/{project}", dependencies=[needs(f"{RULE}:show")])
+def show(project_id: ProjectId, call: ComputeCall, user_id: UserId) -> dict[str, Any]:
     call.require(f"{RULE}:show", project_id)
     with call.services.database.read() as conn:
         return {"quota_set": {"id": project_id, **call.shape("quota", limits_of(call, conn, project_id, user_id))}}
 
 
-@router.get("/os-quota-sets/{project_id}/defaults", dependencies=[needs(f"{RULE}:defaults")])
-def defaults(project_id: Line, call: ComputeCall) -> dict[str, Any]:
+@router.get("/os-quota-sets/{project}/defaults", dependencies=[needs(f"{RULE}:defaults")])
+def defaults(project_id: ProjectId, call: ComputeCall) -> dict[str, Any]:
     return {"quota_set": {"id": project_id, **_defaults(call, "quota")}}
 
 
-@router.get("/os-quota-sets/{project_id}/detail", dependencies=[needs(f"{RULE}:detail")])
-def detail(project_id: Line, call: ComputeCall, user_id: Line | None = None) -> dict[str, Any]:
+@router.get("/os-quota-sets/{project}/detail", dependencies=[needs(f"{RULE}:detail")])
+def detail(project_id: ProjectId, call: ComputeCall, user_id: UserId) -> dict[str, Any]:
     call.require(f"{RULE}:detail", project_id)
     with call.services.database.read() as conn:
         limits, used = limits_of(call, conn, project_id, user_id), used_by(conn, project_id, user_id)
@@ -86,8 +87,8 @@ def detail(project_id: Line, call: ComputeCall, user_id: Line | None = None) -> 
     return {"quota_set": {"id": project_id, **call.shape("quota", full)}}
 
 
-@router.put("/os-quota-sets/{project_id}", dependencies=[needs(f"{RULE}:update")])
-def update(project_id: Line, body: UpdateQuotaSet, call: ComputeCall, user_id: Line | None = None) -> dict[str, Any]:
+@router.put("/os-quota-sets/{project}", dependencies=[needs(f"{RULE}:update")])
+def update(project_id: ProjectId, body: UpdateQuotaSet, call: ComputeCall, user_id: UserId) -> dict[str, Any]:
     call.require(f"{RULE}:update", project_id)
     changes = body.quota_set.model_extra or {}
     _refuse_unknown("quota_set", changes, call.shape("quota", _fill_unlimited({})))
@@ -102,9 +103,9 @@ def update(project_id: Line, body: UpdateQuotaSet, call: ComputeCall, user_id: L
 
 
 @router.delete(
-    "/os-quota-sets/{project_id}", status_code=202, dependencies=[needs(f"{RULE}:delete")], response_class=Response
+    "/os-quota-sets/{project}", status_code=202, dependencies=[needs(f"{RULE}:delete")], response_class=Response
 )
-def delete(project_id: Line, call: ComputeCall, user_id: Line | None = None) -> Response:
+def delete(project_id: ProjectId, call: ComputeCall, user_id: UserId) -> Response:
     """Revert to the defaults. Limits on devices and image storage stay."""
     call.require(f"{RULE}:delete", project_id)
     call.services.database.write(lambda conn: reset_limits(conn, call.context, project_id, RESOURCES, user_id))
@@ -147,7 +148,8 @@ def _check_range(changes: Mapping[str, int], used: Counter[str], of_project: Map
     for name, limit in changes.items():
         if UNLIMITED < limit < used[name]:
             raise Invalid(
-                f"Quota limit {limit} for {name} is below the {used[name]} in use. Use force to set it anyway."
+                f"Quota limit {limit} for {name} is below the {used[name]} in use or waiting. Use force to set it anyway;"
+                " waiting requests then still start."
             )
         if of_project[name] != UNLIMITED and not 0 <= limit <= of_project[name]:
             raise Invalid(

@@ -17,7 +17,7 @@ from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
 from jetbridge.config.volume_options import uses_cinder
-from jetbridge.db import quota_usage, volumes
+from jetbridge.db import queue, quota_usage, volumes
 from jetbridge.db import quotas as db
 from jetbridge.db.connection import Connection
 from jetbridge.db.kinds import inventories
@@ -26,7 +26,7 @@ from jetbridge.pci.alias import find_alias
 from jetbridge.pci.parsing import nearest
 from jetbridge.placement.groups import SIZES
 from jetbridge.placement.names import is_resource_class
-from jetbridge.quota import demand, disk_growth, images, networks
+from jetbridge.quota import demand, disk_growth, images, networks, waiting
 from jetbridge.quota.changes import change_limits
 from jetbridge.quota.resources import (
     COMPUTE_RESOURCES,
@@ -43,7 +43,7 @@ from jetbridge.quota.resources import (
     is_device_class,
 )
 from jetbridge.quota.usage import project_usage
-from jetbridge.views.quotas import ProjectQuotas, QuotaList, QuotaView
+from jetbridge.views.quotas import ProjectQuotas, QuotaList, QuotaView, RequestOverLimit
 
 SHOW, UPDATE = "jetbridge:quotas:show", "jetbridge:quotas:update"
 _NON_DEVICE_RESOURCES = (
@@ -90,15 +90,17 @@ def update(project: Line, body: QuotaChanges, call: ComputeCall, names: NamesOf)
 def defaults(services: ServicesOf) -> QuotaList:
     """Show the limits of projects that have none of their own."""
     with services.database.read() as conn:
-        return {"quotas": _rows(services, conn, db.defaults(conn), None)}
+        return {"quotas": _rows(services, conn, db.defaults(conn), None), "waiting_over_limit": []}
 
 
 @router.put("/default-quotas", dependencies=[needs("os_compute_api:os-quota-class-sets:update")], **returns(QuotaList))
-def update_defaults(services: ServicesOf, body: QuotaChanges) -> QuotaList:
+def update_defaults(services: ServicesOf, body: QuotaChanges, names: NamesOf) -> QuotaList:
     """Change the limits of projects that have none of their own."""
     changes = _resolved(services, body.limits)
     services.database.write(lambda conn: db.set_defaults(conn, changes))
-    return defaults(services)
+    with services.database.read() as conn:
+        over_limit = _waiting_over_limit(services, conn, names, None)
+    return {**defaults(services), "waiting_over_limit": over_limit}
 
 
 def _of_project(services: ApiServices, names: Names, project_id: str) -> ProjectQuotas:
@@ -110,7 +112,24 @@ def _of_project(services: ApiServices, names: Names, project_id: str) -> Project
         used.update(networks.used(conn, project_id))
         used[SERVER_GROUPS] = quota_usage.group_count(conn, project_id)
         rows = _rows(services, conn, services.quotas.limits_for(conn, project_id), used)
-    return {"project": names.projects.get(project_id, project_id), "project_id": project_id, "quotas": rows}
+        is_over = any(UNLIMITED < row["limit"] < (row["used"] or 0) for row in rows)
+        over_limit = _waiting_over_limit(services, conn, names, project_id) if is_over else []
+    project = names.projects.get(project_id, project_id)
+    return {"project": project, "project_id": project_id, "quotas": rows, "waiting_over_limit": over_limit}
+
+
+def _waiting_over_limit(
+    services: ApiServices, conn: Connection, names: Names, project_id: str | None
+) -> list[RequestOverLimit]:
+    """List the requests of one project, or of all."""
+    by_project: dict[str, list[queue.QueuedRequest]] = {}
+    for request in queue.listing(conn, project_id):
+        by_project.setdefault(request.spec.project_id, []).append(request)
+    return [
+        {"id": request.spec.instance_uuid, "name": request.name, "project": names.projects.get(project, project)}
+        for project, requests in by_project.items()
+        for request in waiting.over_limit(conn, project, requests, services.quotas.limits_for(conn, project))
+    ]
 
 
 def _rows(

@@ -11,6 +11,7 @@ from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.quota_sets import QuotaLimit
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.policy import needs
+from jetbridge.api.quota_owners import ProjectId
 from jetbridge.api.services import ApiServices
 from jetbridge.db import quotas
 from jetbridge.quota import volumes
@@ -49,9 +50,9 @@ class UpdateDefaults(Body):
 router = APIRouter()
 
 
-def allowances(services: ApiServices, project: str) -> list[Allowance]:
+def allowances(services: ApiServices, project_id: str) -> list[Allowance]:
     with services.database.read() as conn:
-        return volumes.allowances(conn, project)
+        return volumes.allowances(conn, project_id)
 
 
 def default_limits(services: ApiServices) -> dict[str, int]:
@@ -72,32 +73,32 @@ def limits(services: ServicesOf, context: ContextOf, project_id: Line | None = N
 
 
 @router.get("/v3/os-quota-sets/{project}", dependencies=[needs(SHOW)])
-def show(services: ServicesOf, project: Line, context: ContextOf, usage: bool = False) -> Any:
-    policy.require_own_project(context, project, "Quota", project)
+def show(services: ServicesOf, project_id: ProjectId, context: ContextOf, usage: bool = False) -> Any:
+    policy.require_own_project(context, project_id, "Quota", project_id)
     with services.database.read() as conn:
-        stored = quotas.defaults(conn) | quotas.limits(conn, project)
+        stored = quotas.defaults(conn) | quotas.limits(conn, project_id)
     others = [Allowance(name, stored.get(name, UNLIMITED), 0) for name in _WITHOUT_USAGE]
     found = {
         each.resource: {"limit": each.limit, "in_use": each.used, "reserved": 0} if usage else each.limit
-        for each in (*allowances(services, project), *others)
+        for each in (*allowances(services, project_id), *others)
     }
-    return {"quota_set": {"id": project, **found}}
+    return {"quota_set": {"id": project_id, **found}}
 
 
 @router.get("/v3/os-quota-sets/{project}/defaults", dependencies=[needs(SHOW)])
-def defaults(services: ServicesOf, project: Line) -> Any:
-    return {"quota_set": {"id": project, **default_limits(services)}}
+def defaults(services: ServicesOf, project_id: ProjectId) -> Any:
+    return {"quota_set": {"id": project_id, **default_limits(services)}}
 
 
 @router.put("/v3/os-quota-sets/{project}", dependencies=[needs(UPDATE)])
-def update(services: ServicesOf, project: Line, body: UpdateQuotas, context: ContextOf) -> Any:
-    services.database.write(lambda conn: change_limits(conn, context, project, body.quota_set.changes()))
-    return show(services, project, context)
+def update(services: ServicesOf, project_id: ProjectId, body: UpdateQuotas, context: ContextOf) -> Any:
+    services.database.write(lambda conn: change_limits(conn, context, project_id, body.quota_set.changes()))
+    return show(services, project_id, context)
 
 
 @router.delete("/v3/os-quota-sets/{project}", dependencies=[needs("volume_extension:quotas:delete")])
-def delete(services: ServicesOf, context: ContextOf, project: Line) -> Response:
-    services.database.write(lambda conn: reset_limits(conn, context, project, RESOURCES))
+def delete(services: ServicesOf, context: ContextOf, project_id: ProjectId) -> Response:
+    services.database.write(lambda conn: reset_limits(conn, context, project_id, RESOURCES))
     return Response()
 
 

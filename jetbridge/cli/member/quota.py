@@ -60,7 +60,7 @@ def set_limits(
     CLASS is a resource class, a PCI alias, instances, cores, ram or
     image_size_total, volumes, snapshots, gigabytes, root_disk_growth.
     The last two are in GiB, and other sizes in MiB. N is a number, unlimited or default.
-    A limit below the current use stops no server.
+    A limit below the current use stops no server, and cancels no wait.
 
     [bold]Examples[/bold]
 
@@ -160,7 +160,7 @@ def _limit(term: str) -> tuple[str, int | None]:
 
 
 def _print(result: QuotaList, as_json: bool) -> None:
-    from jetbridge.cli.shared.output import print_json, print_table, warn
+    from jetbridge.cli.shared.output import print_json, print_table
 
     if as_json:
         print_json(result)
@@ -175,8 +175,19 @@ def _print(result: QuotaList, as_json: bool) -> None:
             for row in result["quotas"]
         )
         print_table(("RESOURCE", "ALIASES", "USED", "LIMIT"), rows, empty="no quotas")
+    _warn_of_limits(result)
+
+
+def _warn_of_limits(result: QuotaList) -> None:
+    from jetbridge.cli.shared.output import cell, warn
+
     for row in result["quotas"]:
         if 0 <= row["limit"] < (row["used"] or 0):
             warn(f"{row['resource']} is over its limit: existing servers are kept, and new requests are refused")
         elif row["limit"] >= 0 and not row["offered"] and not row["used"]:
             warn(f"no host reports a device of class {row['resource']}: check the name")
+    for request in result["waiting_over_limit"]:
+        warn(
+            f"server {cell(request['name'])} of project {cell(request['project'])} waits in the queue, and will start"
+            f" beyond the limit. `jetbridge stop {request['id']}` cancels its wait"
+        )

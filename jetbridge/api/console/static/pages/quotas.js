@@ -1,7 +1,7 @@
 // The limits of each project, and the defaults.
 
 import { meter } from "../components/devices.js";
-import { changeButton, field, filters, options } from "../components/forms.js";
+import { changeButton, field, filters, message, options } from "../components/forms.js";
 import { live } from "../components/live.js";
 import { amount, resourceName } from "../components/quota.js";
 import { adminHeading } from "../components/sections.js";
@@ -80,7 +80,22 @@ function limitButton(path, { resource, limit, unit }, ofProject) {
         ? "Leave it empty for the default, or enter -1 for no limit."
         : "Leave it empty for no limit.",
     );
-  return changeButton("Edit", resource, fields, (values) =>
-    send("PUT", path, { limits: { [resource]: values.limit ? Number(values.limit) : null } }),
-  );
+  return changeButton("Edit", resource, fields, async (values) => {
+    const result = await send("PUT", path, { limits: { [resource]: values.limit ? Number(values.limit) : null } });
+    reportWaiting(/** @type {QuotaList} */ (result));
+  });
+}
+
+/** @param {QuotaList} result */
+function reportWaiting({ waiting_over_limit }) {
+  if (!waiting_over_limit.length) return;
+  const rows = waiting_over_limit.map(({ name, project }) => [name, project]);
+  message("Waiting requests still start", [
+    h(
+      "p",
+      "",
+      "These joined the queue under a higher limit. To keep them from starting, cancel them on the page Queue.",
+    ),
+    table(["Server", "Project"], rows),
+  ]);
 }
