@@ -33,6 +33,7 @@ def offered(settings: Settings) -> tuple[Share, ...]:
             tuple(sorted({*options.projects, *(stable_id("project", each) for each in options.projects)})),
             options.writable,
             options.description or "",
+            options.same_on_all_hosts,
         )
         for name, options in sorted(settings.shares.items())
     )

@@ -34,6 +34,12 @@ class ShareOptions:
         "project names or ids separated by commas, or *",
     )
     writable: bool = flag("[share_NAME]writable", False, "Let guests change the folder's content.")
+    same_on_all_hosts: bool = flag(
+        "[share_NAME]same_on_all_hosts",
+        False,
+        "The folder has the same content on every host that offers the share, as on NFS. If all of them say so, a"
+        " writable share does not tie its servers to their hosts.",
+    )
     description: str | None = text(
         "[share_NAME]description",
         None,

@@ -7,7 +7,7 @@ from dataclasses import asdict, fields
 
 import sqlalchemy as sa
 
-from jetbridge.db import compute_nodes, pci_devices, request_specs, tables
+from jetbridge.db import compute_nodes, pci_devices, request_specs, shares, tables
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.connection import Connection
 from jetbridge.model import mobility
@@ -35,11 +35,12 @@ def why_stay(conn: Connection, server: Server, *, enabled: bool) -> str | None:
     spec, measured = request_specs.get(conn, server.uuid), measurement(conn, server.uuid)
     names = requested_shares(spec.hints)
     offered = usable(compute_nodes.get(conn, server.compute_node_id).shares, server.project_id) if names else {}
+    writable = {name for name in names if name in offered and offered[name].writable}
     return mobility.why_stay(
         server,
         enabled=enabled,
         has_drive=has_drive(conn, server),
-        writable_shares=[name for name in names if name in offered and offered[name].writable],
+        writable_shares=writable - shares.same_on_all_hosts(conn) if writable else (),
         manual_edits=measured.manual_edits if measured else None,
     )
 

@@ -18,12 +18,20 @@ class Share:
     projects: tuple[str, ...]
     writable: bool = False
     description: str = ""
+    same_on_all_hosts: bool = False
 
 
 def usable(shares: Iterable[Share], project_id: str) -> dict[str, Share]:
     """Return by name the shares that a project may use. If hosts disagree about one, it counts as read-only."""
     allowed = (share for share in shares if project_id in share.projects or ALL_PROJECTS in share.projects)
     return {share.name: share for share in sorted(allowed, key=lambda each: (each.name, not each.writable))}
+
+
+def same_everywhere(shares: Iterable[Share]) -> set[str]:
+    """Return the names of the shares that every host which offers them has declared the same on all hosts."""
+    offers = list(shares)
+    local = {share.name for share in offers if not share.same_on_all_hosts}
+    return {share.name for share in offers} - local
 
 
 def requested_shares(hints: Mapping[str, Sequence[str]]) -> tuple[str, ...]:

@@ -10,6 +10,8 @@ class ShareView(TypedDict):
     writable: bool
     description: str
     mount_point: str | None
+    ties_server: bool
+    """Whether a server with this share starts only on its own host, because other hosts may hold other data."""
     available: NotRequired[bool]
     """Of a server's share: whether it is still offered."""
     mount_advice: NotRequired[str]

@@ -6,6 +6,7 @@ from random import Random
 
 import pytest
 
+from jetbridge.cli.main import run
 from jetbridge.db import mobility, servers
 from jetbridge.model.mobility import DEFAULT_COPY_RATE, MIN_MEASURED_BYTES
 from jetbridge.model.network import network_id
@@ -74,6 +75,22 @@ def test_a_passed_drive_keeps_its_server(cloud):
 
 def test_a_writable_share_keeps_its_server(cloud):
     assert_stays(boot(cloud, hints={"share": "results"}), "because it has the writable share results")
+
+
+@pytest.mark.parametrize("declaring", [1, 2])
+def test_a_writable_share_lets_its_server_move_if_every_host_declares_it_the_same(launch, declaring, capsys):
+    same = {"share_results": SHARES["share_results"] | {"same_on_all_hosts": True}}
+    cloud = launch(
+        fleet(host("h1", [gpu(1)], config=same), host("h2", [gpu(1)], config=same if declaring == 2 else SHARES))
+    )
+    guest = boot(cloud, hints={"share": "results"})
+    assert run(["shares", guest.id, "--url", cloud.url]) == 0
+    assert ("ties a server to its host" in " ".join(capsys.readouterr().err.split())) == (declaring == 1)
+    if declaring == 1:
+        assert_stays(guest, "because it has the writable share results")
+        return
+    assert start_crowded_out(guest) == ("ACTIVE", "h2")
+    assert "/data/results" in guest.xml
 
 
 @pytest.mark.slow

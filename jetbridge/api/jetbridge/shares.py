@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import replace
 
 from fastapi import APIRouter
@@ -39,7 +39,8 @@ _RULE = "jetbridge:servers:shares"
 def index(call: ComputeCall) -> ShareList:
     """List the ``shares`` that the caller's project may mount."""
     with call.services.database.read() as conn:
-        return {"shares": [_view(share) for share in shares.of_project(conn, call.context.project).values()]}
+        offered, tying = shares.of_project(conn, call.context.project), shares.tying(conn)
+    return {"shares": [_view(share, tying) for share in offered.values()]}
 
 
 @router.get("/servers/{key}/shares", dependencies=[needs("jetbridge:servers:show")], **returns(ShareList))
@@ -52,9 +53,10 @@ def of_server(key: str, call: ComputeCall) -> ShareList:
     call.require_owner(server.project_id, server.user_id)
     with call.services.database.read() as conn:
         spec, offered = request_specs.get(conn, server.uuid), _offered(conn, server)
+        tying = shares.tying(conn)
     listed = []
     for name in requested_shares(spec.hints):
-        view = _view(offered.get(name, Share(name, ())))
+        view = _view(offered.get(name, Share(name, ())), tying)
         view["available"] = name in offered
         if advice := _mount_advice(server, spec, name):
             view["mount_point"] = None
@@ -132,10 +134,11 @@ def _mount_advice(server: Server, spec: RequestSpec, name: str) -> str | None:
     return None
 
 
-def _view(share: Share) -> ShareView:
+def _view(share: Share, tying: Collection[str]) -> ShareView:
     return {
         "name": share.name,
         "writable": share.writable,
         "description": share.description,
         "mount_point": mount_point(share.name),
+        "ties_server": share.writable and share.name in tying,
     }

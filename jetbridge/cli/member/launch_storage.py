@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Annotated, Any, NamedTuple
 import typer
 
 from jetbridge.cli.member.grow_disk_and_cd import parse_size
+from jetbridge.cli.member.shares import note_ties
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.output import cell
 from jetbridge.limits import ROOT_DISK_GB
@@ -44,11 +45,12 @@ class Storage(NamedTuple):
 
 
 def chosen(client: Client, flavor: LaunchFlavor, shares: list[str] | None, disk: str | None) -> Storage:
-    offered = [each["name"] for each in client.shares.list()] if shares else []
+    offered = {share["name"]: share for share in client.shares.list()} if shares else {}
     for name in shares or ():
         if name not in offered:
             fix = f"Choose from: {cell(some(offered, 10))}" if offered else "It has none yet: ask an admin"
             raise CliError(f"invalid --share {name!r}: your project has no such share. {fix}", USAGE)
+    note_ties([offered[name] for name in shares or ()])
     return Storage(shares or [], None if disk is None else _disk_gb(disk, flavor["disk_gb"]))
 
 

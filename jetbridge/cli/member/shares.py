@@ -57,8 +57,22 @@ def shares(
     print_table(("SHARE", "ACCESS", "MOUNTED AT", "DESCRIPTION"), rows, empty=empty)
     for one in (each for each in found if "mount_advice" in each):
         note(cell(f"{one['name']}: {one['mount_advice']}"))
+    note_ties(found)
     if add or remove:
         note("this applies at the server's next start, or after `openstack server reboot`")
+
+
+def note_ties(shares: list[ShareView]) -> None:
+    from jetbridge.cli.shared.output import note
+
+    for share in shares:
+        if not share["ties_server"]:
+            continue
+        note(
+            f"the writable share {share['name']} ties a server to its host: it then waits for that host, even if"
+            " another has a free GPU. If all hosts have the same folder, an admin can set"
+            f" [share_{share['name']}]same_on_all_hosts"
+        )
 
 
 def _access(share: ShareView) -> str:

@@ -25,10 +25,11 @@ export function storageFields({ volumes, shares }, images) {
   /** @param {string} title @param {Child[]} boxes */
   const group = (title, boxes) => boxes.length > 0 && h("fieldset", "field", h("legend", "", title), boxes);
   /** @param {ShareView} share */
-  const shareBox = ({ name, writable, description, mount_point }) =>
+  const shareBox = ({ name, writable, description, mount_point, ties_server }) =>
     checkbox(SHARE + name, [
       name,
       hint(description && `${description} · `, writable ? "Writable at " : "Read-only at ", mono(mount_point)),
+      ties_server && hint("It ties the server to its host, even if another host has a free GPU."),
     ]);
   return [
     group("Dataset shares", shares.map(shareBox)),
