@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import logging
 from collections import Counter
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from functools import partial
@@ -52,7 +52,7 @@ from jetbridge.pci.device import Condition
 from jetbridge.quota.demand import devices_without_ports
 from jetbridge.rpc.replies import KeptDevices, QueuePlace
 from jetbridge.sentences import Sentence
-from jetbridge.steps import lost_cards, outage_notices
+from jetbridge.steps import joint_notices, lost_cards, outage_notices
 from jetbridge.steps.notice_events import LOCK
 
 logger = logging.getLogger(__name__)
@@ -74,6 +74,7 @@ class Fault(NamedTuple):
     name: str
     sentence: Sentence
     cause_fields: tuple[str, ...] = ()
+    disks_of: Sequence[Server] = ()  # stopped servers whose owners can end the fault
 
     def has_cause_of(self, notice: Notice) -> bool:
         return all(notice.fields.get(name) == self.sentence.fields[name] for name in self.cause_fields)
@@ -166,8 +167,8 @@ class FaultWatch:
         """Return one fault for each model, because one request can leave GPUs idle on many hosts."""
         if Kind.GPU_IDLE not in kinds:
             return []
-        sentences, self._wanted_since = idle_gpus.find(self.services, self._wanted_since)
-        return [Fault(model, sentence, ("gpu",)) for model, sentence in sentences.items()]
+        sentences, self._wanted_since, stopped = idle_gpus.find(self.services, self._wanted_since)
+        return [Fault(model, sentence, ("gpu",), stopped[model]) for model, sentence in sentences.items()]
 
     def _left_gpus(self, kinds: Collection[Kind]) -> dict[Kind, Callable[[Connection], Iterator[Fault]]]:
         """Return the finders of two faults for each person, so that admins hear again when someone begins to wait."""
@@ -305,11 +306,19 @@ def _record(found: Mapping[Kind, list[Fault]], now: datetime, conn: Connection) 
                 if fault.cause_fields and notice.fields != fault.sentence.fields:
                     notices.set_fields(conn, notice.id, fault.sentence.fields)
     notices.mark_seen(conn, seen, now)
+    _ask_for_disks(conn, found.get(Kind.GPU_IDLE, ()))
     ended = [each for each in known.values() if each.seen_at and now - each.seen_at >= FAULT_ENDS_AFTER]
     notices.mark_ended(conn, [each.id for each in ended], now)
     for each in ended:
         if _is_resolved(conn, each):
             notices.add(conn, _end(each, now))
+
+
+def _ask_for_disks(conn: Connection, faults: Sequence[Fault]) -> None:
+    stopped = {fault.name: fault.disks_of for fault in faults if "stopped" in fault.sentence.fields}
+    for notice in notices.open_faults(conn) if stopped else ():
+        if notice.kind is Kind.GPU_IDLE and notice.name in stopped:
+            joint_notices.disks_wanted(conn, stopped[notice.name], notice)
 
 
 def _is_resolved(conn: Connection, ended: Notice) -> bool:

@@ -13,13 +13,15 @@ from typing import NamedTuple
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.services import ApiServices
 from jetbridge.api.shortages import TIMEOUT_SECONDS, model_name
-from jetbridge.db import holdings, notices, pci_devices, queue
+from jetbridge.db import holdings, notices, pci_devices, queue, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.gpus import gpu_models
 from jetbridge.errors import JetbridgeError
+from jetbridge.model.capacity import disk_gb
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.notice import Kind
+from jetbridge.model.server import Server, VmState
 from jetbridge.reasons import some
 from jetbridge.rpc.replies import FreeDevices
 from jetbridge.sentences import Sentence
@@ -27,6 +29,7 @@ from jetbridge.sentences import Sentence
 logger = logging.getLogger(__name__)
 
 IDLE_AFTER = timedelta(minutes=15)
+MAX_NAMED = 10
 
 _SIZE_RULES = ("ram", "cpu", "disk")
 _ORDINARY_RULES = ("devices", "queue", "host.other", "host.disabled")
@@ -34,31 +37,45 @@ _ORDINARY_RULES = ("devices", "queue", "host.other", "host.disabled")
 
 
 class Findings(NamedTuple):
-    """Both are by GPU model. ``wanted_since`` also has the models that have not been idle for long enough."""
+    """All are by GPU model. ``wanted_since`` also has the models that have not been idle for long enough.
+
+    ``stopped`` has the servers whose disks fill a host with an idle GPU.
+    """
 
     sentences: dict[str, Sentence]
     wanted_since: dict[str, datetime]
+    stopped: dict[str, list[Server]]
 
 
 def find(services: ApiServices, wanted_before: Mapping[str, datetime] | None = None) -> Findings:
     """``wanted_before`` is the previous check's ``wanted_since``, so that a series of short waits counts as one."""
     found = _ask_scheduler(services)
     if not found:
-        return Findings({}, {})
+        return Findings({}, {}, {})
     cutoff = utcnow() - IDLE_AFTER
     with services.database.read() as conn:
         requests = {each.spec.instance_uuid: each for each in queue.listing(conn)}
         by_model = _by_gpu_model(conn, found, requests)
         recent = holdings.ended_since(conn, cutoff) | pci_devices.changed_since(conn, cutoff)
         announced = {each.name for each in notices.open_faults(conn) if each.kind is Kind.GPU_IDLE}
-    findings = Findings({}, {})
+    findings = Findings({}, {}, {})
     for model, of_model in by_model.items():
         since = min(datetime.fromisoformat(each["since"]) for each in of_model)
         findings.wanted_since[model] = min(since, (wanted_before or {}).get(model, since))
         idle = _without_cards(of_model, recent)
         if idle and (findings.wanted_since[model] <= cutoff or model in announced):
-            findings.sentences[model] = _sentence(model, idle, requests)
+            findings.stopped[model] = _stopped_on_full_hosts(services, idle)
+            findings.sentences[model] = _sentence(model, idle, requests, findings.stopped[model])
     return findings
+
+
+def _stopped_on_full_hosts(services: ApiServices, idle: Sequence[FreeDevices]) -> list[Server]:
+    """Return the stopped servers of the hosts that lack disk space, the largest first, but none that waits for a turn."""
+    full_hosts = sorted({free["host"] for free in idle if free["rule"] == "disk"})
+    with services.database.read() as conn:
+        on_hosts = [server for host in full_hosts for server in servers.of_host(conn, host)]
+    stopped = [server for server in on_hosts if server.vm_state is VmState.STOPPED and server.task_state is None]
+    return sorted(stopped, key=lambda server: (-disk_gb(server.flavor), server.display_name))
 
 
 def _ask_scheduler(services: ApiServices) -> list[FreeDevices]:
@@ -104,10 +121,13 @@ def _without_cards(found: Sequence[FreeDevices], cards: set[tuple[str, str]]) ->
     return left
 
 
-def _sentence(model: str, idle: Sequence[FreeDevices], requests: Mapping[str, queue.QueuedRequest]) -> Sentence:
+def _sentence(
+    model: str, idle: Sequence[FreeDevices], requests: Mapping[str, queue.QueuedRequest], stopped: Sequence[Server]
+) -> Sentence:
     first = min(idle, key=lambda each: (each["rule"] in _ORDINARY_RULES, each["since"], each["host"]))
     cards = {(each["host"], address): count for each in idle for address, count in each["free"].items()}
     count, others = sum(cards.values()), {host for host, _ in cards} - {first["host"]}
+    in_the_way = [server.display_name for server in stopped if server.host == first["host"]]
     return Sentence.of(
         "fault.gpu_idle",
         gpu=model,
@@ -121,5 +141,6 @@ def _sentence(model: str, idle: Sequence[FreeDevices], requests: Mapping[str, qu
         detail=first["reason"].rstrip("."),
         start=datetime.fromisoformat(first["expected_start"]) if first["expected_start"] else None,
         retry=datetime.fromisoformat(retry_at) if (retry_at := first.get("retry_at")) else None,
+        stopped=some(in_the_way, MAX_NAMED) if first["rule"] == "disk" and in_the_way else None,
         too_large=first["rule"] in _SIZE_RULES,
     )

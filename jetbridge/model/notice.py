@@ -46,6 +46,7 @@ class Kind(enum.StrEnum):
     RESERVATION_CHANGED = "reservation_changed"
     RESERVATION_CANCELLED = "reservation_cancelled"
     GPU_WANTED = "gpu_wanted"
+    DISK_WANTED = "disk_wanted"
     RESERVATION_BEGUN = "reservation_begun"
     RESERVATION_AT_RISK = "reservation_at_risk"
     HOST_DOWN = "host_down"
@@ -73,6 +74,7 @@ OF_SERVERS = (
     Kind.CRASHED,
     Kind.JOB_ENDED,
     Kind.GPU_WANTED,
+    Kind.DISK_WANTED,
     Kind.RESTARTED,
     Kind.CHANGED,
     Kind.GIVEN,
@@ -126,6 +128,7 @@ _TITLES = {
     Kind.STARTED: "Server {} has started",
     Kind.WAIT_FAILED: "Server {} did not start",
     Kind.GPU_WANTED: "Someone waits for a GPU of server {}",
+    Kind.DISK_WANTED: "Server {} has disk space that a waiting request needs",
     Kind.STOP_WARNING: "Server {} will be stopped soon",
     Kind.STOPPED: "Server {} was stopped",
     Kind.CRASHED: "Server {} has crashed",

@@ -115,6 +115,10 @@ _FOR_OWNERS = {
     "wanted.no_time_limit": Words(
         "Someone else waits for a GPU that the server holds without a time limit", "give_way"
     ),
+    "wanted.disk": Words(
+        "Someone waits for an idle GPU, because the disks of stopped servers fill its host. This server is one of them"
+        "[, with {others}]. Copy your results, and delete what you no longer need: `jetbridge delete NAME...`"
+    ),
     "soon.time_limit": Words("The server will be stopped at {at:time}, when its time limit is reached"),
     "soon.clock": Words(
         "The controller's clock has jumped, or the service was down. If the clock is right, the server's turn is over,"
@@ -175,7 +179,7 @@ _FOR_ADMINS = {
         "Server {waiting} waits, although [{count} of the {gpu} have{several:if}|one {gpu} has] been free for 15 minutes"
         "[ on {host} and {other_hosts}]. The reason on host {host}: {detail}"
         "[. It tries that host again at about {retry:time}|. It should start at {start:time}]"
-        "[. See `jetbridge flavor resize --existing`{too_large:if}]"
+        "[. Stopped servers fill it: {stopped}|. See `jetbridge flavor resize --existing`{too_large:if}]"
     ),
     "users.would_inherit": Words(_EARLIER + ", so a new user {user} would inherit {things}"),
     "users.inherited": Words(

@@ -18,7 +18,7 @@ from jetbridge.model import states
 from jetbridge.model.causes import caused_by
 from jetbridge.model.context import RequestContext
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.notice import Kind, Notice, event_of
+from jetbridge.model.notice import Kind, Notice, event_of, for_owner
 from jetbridge.model.server import Server
 from jetbridge.reasons import some
 from jetbridge.sentences import Sentence
@@ -69,6 +69,17 @@ def _with_others(conn: Connection, notice: Notice, uuids: Sequence[str]) -> Noti
         return notice
     sentence = notice.sentence.with_fields(others=_named(list(others.values())), other_ids=" ".join(sorted(others)))
     return replace(notice, fields=sentence.fields)
+
+
+def disks_wanted(conn: Connection, stopped: Sequence[Server], fault: Notice) -> None:
+    """Tell each owner of stopped servers once that their disks cause this fault."""
+    by_owner: dict[tuple[str, str], list[Server]] = defaultdict(list)
+    for server in stopped:
+        by_owner[server.project_id, server.user_id].append(server)
+    for owner, (first, *others) in by_owner.items():
+        notice = for_owner(first, Kind.DISK_WANTED, Sentence.of("wanted.disk", fault=fault.event), utcnow())
+        notice = replace(notice, event=event_of(Kind.DISK_WANTED, *owner, fault.event), asker_id=None)
+        notices.add(conn, _with_others(conn, notice, [server.uuid for server in others[: _MAX_SERVERS - 1]]))
 
 
 def rules_changed(

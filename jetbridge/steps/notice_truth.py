@@ -45,6 +45,7 @@ def still_true(conn: Connection, found: Sequence[Notice], now: datetime) -> list
     holding = _without_past_panics(conn, holding)
     holding = _without_returned_cards(conn, holding)
     holding = _without_adopted_servers(conn, holding)
+    holding = _without_unwanted_disks(conn, holding, now)
     holding += _of_reservations(conn, [each for each in found if each.kind in OF_RESERVATIONS], now)
     holding += [
         each for each in found if each.kind in _FINAL or (each.kind is Kind.VOLUME_CHANGED and _has_size(conn, each))
@@ -83,7 +84,7 @@ def _topic(notice: Notice) -> str | None:
     """Of a subject's notices with one topic, only the newest is current. None is whether the server runs."""
     if notice.kind is Kind.CHANGED:
         return str(notice.fields.get("action", notice.code))
-    if notice.kind in (Kind.JOB_ENDED, Kind.DEVICE_LOST, Kind.GPU_ERROR):
+    if notice.kind in (Kind.JOB_ENDED, Kind.DEVICE_LOST, Kind.GPU_ERROR, Kind.DISK_WANTED):
         return notice.kind.value
     return notice.code if notice.kind in (*LASTING, Kind.GIVEN, Kind.REACHABLE) else None
 
@@ -152,6 +153,20 @@ def _without_adopted_servers(conn: Connection, found: Sequence[Notice]) -> list[
     told = [each.subject for each in found if each.code == lost_cards.NOT_ADOPTED]
     held = restore_holds.of_servers(conn, list(servers.get_unlocked(conn, told).values())) if told else {}
     return [each for each in found if each.code != lost_cards.NOT_ADOPTED or each.subject in held]
+
+
+def _without_unwanted_disks(conn: Connection, found: Sequence[Notice], now: datetime) -> list[Notice]:
+    """The request for disk space holds while the admins' notice of the idle GPU names stopped servers."""
+    if not any(notice.kind is Kind.DISK_WANTED for notice in found):
+        return list(found)
+    lasting = {fault.event for fault in notices.open_faults(conn) if _names_stopped_servers(conn, fault, now)}
+    return [notice for notice in found if notice.kind is not Kind.DISK_WANTED or notice.fields["fault"] in lasting]
+
+
+def _names_stopped_servers(conn: Connection, fault: Notice, now: datetime) -> bool:
+    if fault.kind is not Kind.GPU_IDLE or "stopped" not in fault.fields:
+        return False
+    return _is_fresh(fault, now) and _fault_lasts(conn, fault)
 
 
 def _describes(conn: Connection, notice: Notice, server: Server, now: datetime) -> bool:

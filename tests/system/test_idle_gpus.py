@@ -3,6 +3,7 @@
 import pytest
 
 from tests.system.cloud import fleet, gpu, host
+from tests.system.jobs import Jobs
 from tests.system.notices import Notices
 from tests.system.queues import MODELS, WAIT, gpus, limit, one_gpu_per_model
 from tests.system.reservations import reservation_settings
@@ -44,6 +45,28 @@ def test_a_card_that_lacks_memory_gives_one_notice_after_a_quarter_of_an_hour(st
     assert (site.notices("admin", current=True), idle(site)) == ([], [])
     site.pass_time(minutes=30)
     assert site.codes("admin") == [IDLE, "resolved.gpu_idle"]
+
+
+def test_finished_servers_that_fill_the_disk_are_named_and_their_owners_are_told_once(launch, tmp_path):
+    site = Jobs(launch(fleet(host("h1", [gpu(1)])), reservation_settings(tmp_path)))
+    flavor = site.flavor(gpus(1) | WAIT, disk=300)
+    owners = {"run-1": "ana", "run-2": "ana", "sweep": "bo"}
+    finished = {name: site.stopped(flavor, user, name=name) for name, user in owners.items()}
+    waiter = site.join(flavor, "ali")
+    site.pass_time(minutes=16)
+    site.check_faults()
+
+    [fault] = site.notices("admin", current=True)
+    assert fault["sentence"]["fields"]["stopped"] == "run-1, run-2, sweep"
+    assert "flavor resize" not in fault["sentence"]["text"]
+    [to_ana], [to_bo] = (site.notices(user, current=True) for user in ("ana", "bo"))
+    assert to_ana["title"] == "Servers run-1 and 1 more have disk space that a waiting request needs"
+    assert "run-2" in to_ana["sentence"]["text"]
+    assert not any(word in repr(to_bo) for word in ("run-1", "run-2", "'h1'"))
+
+    site.remove(finished["sweep"])
+    site.cloud.wait(waiter, "ACTIVE")
+    assert site.notices("ana", current=True) == []
 
 
 @pytest.mark.slow

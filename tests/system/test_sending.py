@@ -499,6 +499,7 @@ def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path,
     site.set_device("h1", 1, "enable")
 
     cause_idle_gpu(site, arrives)
+    cause_full_disks(site, arrives)
     cause_leaver_and_namesake(site, arrives)
     cause_guest_faults(site, arrives)
     site.run(site.flavor(gpus(1)), name="unlucky")
@@ -552,7 +553,7 @@ def cause_changes_by_colleagues(site, arrives):
     site.ok("POST", f"{volume}/action", {"os-extend": {"new_size": 2}}, "ali")
     arrives("data was changed")
     wait_available()
-    site.ok("DELETE", volume, user="ali")
+    site.ok("DELETE", volume)
     arrives("data was deleted")
 
 
@@ -564,6 +565,17 @@ def cause_idle_gpu(site, arrives):
     site.pass_time(minutes=16)
     arrives("Tesla T4 is idle while a request waits", "admin")
     for server in (waiting, *one_per_host):
+        site.remove(server)
+
+
+def cause_full_disks(site, arrives):
+    """Let a request wait for the disk space of a stopped server."""
+    over_half = {"disk": 600}
+    finished = Jobs(site.cloud).stopped(site.flavor(gpus(1), **over_half), name="finished")
+    waiting = site.join(site.flavor(gpus(1) | WAIT, **over_half), "bo")
+    site.pass_time(minutes=16)
+    arrives("disk space that a waiting request needs")
+    for server in (waiting, finished):
         site.remove(server)
 
 

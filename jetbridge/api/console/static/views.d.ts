@@ -747,6 +747,7 @@ type FlavorRulesChange = {
   servers: ServerRules[];
   differing: number;
   larger: string[];
+  kept: KeptRule[];
 };
 
 type FlavorSize = {
@@ -1278,6 +1279,12 @@ type JourneyView = {
   spans: SpanView[];
 };
 
+type KeptRule = {
+  flavor: string;
+  rule: string;
+  value: string | null;
+};
+
 type LatestDrain = {
   drain: DrainView | null;
 };
@@ -1641,6 +1648,7 @@ type PresentOwner = {
 
 type ProjectQuotas = {
   quotas: QuotaView[];
+  waiting_over_limit: RequestOverLimit[];
   project: string;
   project_id: string;
 };
@@ -1694,6 +1702,7 @@ type QueueView = {
 
 type QuotaList = {
   quotas: QuotaView[];
+  waiting_over_limit: RequestOverLimit[];
 };
 
 type QuotaView = {
@@ -1746,6 +1755,12 @@ type RefusedDestination = {
 type RefusedDestinationList = {
   refused: RefusedDestination[];
   unread_hosts: Record<string, string>;
+};
+
+type RequestOverLimit = {
+  id: string;
+  name: string;
+  project: string;
 };
 
 type ReservationList = {
@@ -2175,6 +2190,7 @@ type ShareView = {
   writable: boolean;
   description: string;
   mount_point: string | null;
+  ties_server: boolean;
   available?: boolean;
   mount_advice?: string;
 };

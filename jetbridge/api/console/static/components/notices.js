@@ -21,6 +21,7 @@ const URGENT = [
   "started",
   "job_ended",
   "gpu_wanted",
+  "disk_wanted",
 ];
 /** These ask nothing of the reader, so only the bell shows them. */
 const QUIET = ["rules_changed", "quota_changed", "volume_changed", "reachable", "resolved"];
