@@ -3,11 +3,14 @@
 import gzip
 import json
 import shutil
+import subprocess
+import sys
 
 import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.config.settings import Settings
+from jetbridge.db.migrations.head import HEAD
 from jetbridge.hostlink.credentials import Credential
 from jetbridge.service.restore import restore_backup
 from jetbridge.virt.guest import parse_domain
@@ -20,7 +23,7 @@ from tests.system.conftest import on_every_database
 from tests.system.invariants import check_at_rest
 from tests.system.joined import JoinedCloud
 from tests.system.moves import check_agreement, delete_all
-from tests.system.releases import FIRST, SECOND, THIRD, guests_by_name, restore
+from tests.system.releases import FIRST, REVISIONS, SECOND, THIRD, guests_by_name, restore
 from tests.system.volumes import Volume
 
 HOSTS = ("pci", "mdev", "vendor", "cyborg", "alias")
@@ -144,3 +147,20 @@ def test_a_backup_and_an_export_of_the_third_release_open(tmp_path, request):
     guests = guests_by_name(cloud)
     [original], [copy] = Volume.of(guests["running"]), Volume.of(guests["imported"])
     assert (guests["imported"].read(), copy.read_in(guests["imported"])) == (guests["running"].id, original.id)
+
+
+@pytest.mark.parametrize(
+    "release",
+    [pytest.param(release, marks=() if release == FIRST else pytest.mark.slow) for release in REVISIONS],
+    ids=lambda folder: folder.name,
+)
+def test_db_upgrade_migrates_each_release_in_a_new_process(tmp_path, release):
+    """A migration must not depend on what the tests have imported."""
+    cloud = Cloud(tmp_path)
+    restore(cloud, release)
+    stored = cloud.sql("SELECT uuid FROM instances ORDER BY uuid")
+    command = [sys.executable, "-m", "jetbridge.cli.main", "db", "upgrade", "--state-dir", cloud.state]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)
+    assert done.returncode == 0, done.stderr
+    assert cloud.sql("SELECT version_num FROM alembic_version") == [(HEAD,)]
+    assert cloud.sql("SELECT uuid FROM instances ORDER BY uuid") == stored
