@@ -87,6 +87,7 @@ def build(wheel: Path, folder: Path) -> Path:
         _write(tree / NEEDRESTART, (tree / ENVIRONMENT / LIBRARIES / "jetbridge/install/needrestart.conf").read_text())
         _link(tree / "usr/bin/jetbridge", "../lib/jetbridge/bin/jetbridge")
         _write(tree / "usr/share/doc/jetbridge/copyright", (ROOT / "LICENSE").read_text())
+        _write(tree / "usr/share/doc/jetbridge/CHANGELOG.md", (ROOT / "CHANGELOG.md").read_text())
         files = sorted(path for path in tree.rglob("*") if path.is_file() and not path.is_symlink())
         shutil.copytree(ROOT / "packaging/debian", tree / "DEBIAN")
         control = _CONTROL.format(

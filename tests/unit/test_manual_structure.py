@@ -3,6 +3,8 @@
 import re
 from pathlib import Path
 
+from markdown.extensions.toc import slugify
+
 from tests.guest.manual_lines import GUIDE, TUTORIAL
 
 ROOT = Path(__file__).parents[2].resolve()
@@ -40,6 +42,15 @@ def test_each_of_the_three_readers_has_a_path_of_at_most_5000_words():
     words = [sum(len(page.read_text().split()) for page in linked(path, DOCS)) for path in paths]
     assert len(words) == 3
     assert max(words) <= 5000, words
+
+
+def test_each_link_of_the_changelog_leads_to_a_page_and_its_heading():
+    """MkDocs checks the links of the other pages."""
+    links = re.findall(r"\]\(([^)#:]+)#?([^)]*)\)", (ROOT / "CHANGELOG.md").read_text())
+    assert len(links) > 20
+    for page, anchor in links:
+        headings = re.findall(r"^#+ (.*)", (ROOT / page).read_text(), re.MULTILINE)
+        assert anchor in ("", *(slugify(heading, "-") for heading in headings)), (page, anchor)
 
 
 def test_each_line_that_a_guest_test_takes_from_the_manual_exists():
