@@ -31,13 +31,16 @@ def debian_13_packages() -> Path:
 
 
 def debian_13_wheels() -> Path:
-    """Return a folder with 3 GB of wheels. Delete it to get a later PyTorch."""
+    """Return a folder with 6 GB of wheels: today's PyTorch, and the newest one for CUDA 13.0, which driver 580 has."""
+    pip = ["env", "PIP_CONSTRAINT=/dev/null", sys.executable, "-m", "pip"]  # a guest lacks this machine's constraints
+    target = ["--only-binary=:all:", "--python-version=3.13"]
+    newest_torch = run([*pip, "index", "versions", *target, "torch"]).decode().splitlines()[0]
 
     def build(folder: Path) -> None:
-        options = ["--no-cache-dir", "--only-binary=:all:", "--python-version=3.13", f"--dest={folder}"]
-        run([sys.executable, "-m", "pip", "download", *options, *_WHEELS])
+        for limit in ([], ["cuda-toolkit<13.1"]):
+            run([*pip, "download", "--no-cache-dir", *target, f"--dest={folder}", *_WHEELS, *limit])
 
-    return built("research-wheels", " ".join(_WHEELS), build)
+    return built("research-wheels", " ".join([newest_torch, *_WHEELS]), build)
 
 
 def image_with_docker() -> Path:

@@ -56,14 +56,17 @@ def write_recipes(guest, key, **downloads):
 
 @pytest.fixture(scope="module")
 def prepared(tmp_path_factory, keys):
-    """A Debian 13 after the whole user data of a preparation for an A100, and that one's report."""
+    """A Debian 13 after the whole user data of a preparation for an A100, and that one's report.
+
+    It has the default driver, 580 with CUDA 13.0. PyPI's newest PyTorch is on offer, and brings a later nvcc.
+    """
     guest = Guest(tmp_path_factory.mktemp("research"), 13, keys[0])
     for stand_in in guest.distribution.iterdir():  # the compiler is real here
         stand_in.unlink()
     for file in debian_13_packages().glob("*.deb"):
         (guest.distribution / file.name).symlink_to(file)
     add_debians_driver(guest.distribution)
-    add_vendors_driver(guest.vendor, "595.45.04")
+    add_vendors_driver(guest.vendor, "580.95.05")
     write_recipes(guest, keys[1])
     (guest.folder / "served/wheels").symlink_to(debian_13_wheels())
     guest.write("etc/pip.conf", f"[install]\nno-index = true\nfind-links = {SERVER}/wheels/\ncompile = false\n")
@@ -107,6 +110,13 @@ def test_nvcc_has_pytorchs_cuda_and_links_a_kernel(prepared, linking):
     guest.write("twice.cu", KERNEL)
     built_for = as_ada(guest, f"nvcc -arch=sm_80 {linking} -o twice /twice.cu; ./twice")
     assert built_for == as_ada(guest, "python -c 'import torch; print(torch.version.cuda)'")
+
+
+def test_the_driver_can_load_what_nvcc_makes_by_default(prepared):
+    guest, _ = prepared
+    assert len(list(debian_13_wheels().glob("torch-*"))) == 2
+    guest.write("twice.cu", KERNEL)
+    assert as_ada(guest, "nvcc -ptx -o twice.ptx /twice.cu; grep ^.version twice.ptx") == ".version 9.0"  # CUDA 13.0's
 
 
 def test_pytorch_builds_an_extension_with_a_kernel(prepared):

@@ -14,6 +14,7 @@ minutes=
 pytorch=
 older_pytorch=
 cuda_13_branch=
+cuda_check=
 
 PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export LC_ALL=C
@@ -77,6 +78,15 @@ run_script() {
     ! grep -Eq 'No space left on device|enough free space' "$log" || fail disk-full "$log" 100
     [ "$code" != 124 ] || fail script-timeout "$log" 100
     fail "script code=$code" "$log" 100
+}
+
+# The shipped script refuses such a pair itself. An admin's own may want it.
+compare_nvcc_with_driver() {
+    release=$(PATH=$root/usr/local/cuda/bin:$PATH nvcc --version | sed -En 's/.*release ([0-9]+\.[0-9]+).*/\1/p')
+    supported=$(python3 -I -c "$cuda_check" | cut -d ' ' -f 1)
+    [ -n "$release" ] && [ -n "$supported" ] || return 0
+    [ "$(printf '%s\n' "$release" "$supported" | sort -V | tail -n 1)" != "$supported" ] || return 0
+    print "jetbridge-image-note: nvcc has CUDA $release, and the driver only $supported. Its programs need -arch=native."
 }
 
 # Sets $facts for the kernel that the image will boot. That may be newer than the running one.
@@ -177,6 +187,7 @@ while systemctl list-jobs --no-legend | grep -q apt-daily; do sleep 5; done
 run_recipe gpu-driver
 run_recipe jupyter
 [ -z "$packed_script" ] || run_script
+case $card in 10de:*) compare_nvcc_with_driver 2>/dev/null ;; esac
 report step=clean
 verify
 [ ! -s "$root$recipes.d/driver" ] || facts="$facts notice=$(cat "$root$recipes.d/driver")"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from jetbridge.model import recipes
 from jetbridge.model.cuda import CUDA_13_BRANCH
 from jetbridge.model.prepared_image import is_nvidia, pytorch_install
-from jetbridge.virt.in_guest.shell import program
+from jetbridge.virt.in_guest.shell import program, source
 
 
 def prepare_script(card: str, packed_script: str, minutes: int, root: str = "") -> str:
@@ -22,4 +22,5 @@ def prepare_script(card: str, packed_script: str, minutes: int, root: str = "") 
         pytorch=pytorch_install(card, 13) or "",
         older_pytorch=pytorch_install(card, 12) or "",
         cuda_13_branch=str(CUDA_13_BRANCH),
+        cuda_check=source("cuda_check.py"),
     )

@@ -48,11 +48,35 @@ install_container_toolkit() {
     esac
 }
 
+# Sets $driver_major and $driver_minor to the version of CUDA that the driver has. Its library tells that without a GPU.
+ask_driver() {
+    number=$(python -c 'import ctypes; number = ctypes.c_int()
+ctypes.CDLL("libcuda.so.1").cuDriverGetVersion(ctypes.byref(number)); print(number.value)')
+    driver_major=$((number / 1000)) driver_minor=$((number % 1000 / 10))
+}
+
+# install_pytorch [REQUIREMENT]
 install_pytorch() {
-    tell "Installing PyTorch, which takes some minutes: $JETBRIDGE_PYTORCH_INSTALL"
-    $JETBRIDGE_PYTORCH_INSTALL
+    tell "Installing PyTorch, which takes some minutes: $JETBRIDGE_PYTORCH_INSTALL $*"
+    $JETBRIDGE_PYTORCH_INSTALL "$@"
     pip install numpy ninja # PyTorch warns without the first, and builds extensions with the second
     python -c 'import torch; print("jetbridge: The image has PyTorch", torch.__version__ + ".")'
+}
+
+# A driver cannot load the PTX of a newer nvcc, which is all that nvcc makes by default for a card after Turing.
+# So this takes the newest PyTorch on PyPI whose CUDA is no newer than the driver's. Other indexes bring no nvcc.
+install_pytorch_for_driver() {
+    case $JETBRIDGE_PYTORCH_INSTALL in
+        *--index-url*) install_pytorch ;;
+        *) install_pytorch "cuda-toolkit<$driver_major.$((driver_minor + 1))" ;;
+    esac
+}
+
+compare_nvcc_with_driver() {
+    release=$(/usr/local/cuda/bin/nvcc --version | sed -En 's/.*release ([0-9]+\.[0-9]+).*/\1/p')
+    dpkg --compare-versions "${release:?}" gt "$driver_major.$driver_minor" || return 0
+    tell "nvcc has CUDA $release, so the driver, with CUDA $driver_major.$driver_minor, could not run its programs."
+    exit 1
 }
 
 # PyTorch has brought the libraries of one version of CUDA. This adds that version's compiler and headers.
@@ -77,6 +101,7 @@ install_nvcc() {
 case :$PATH: in *:/usr/local/cuda/bin:*) ;; *) PATH=$PATH:/usr/local/cuda/bin ;; esac
 END
 
+    compare_nvcc_with_driver
     folder=$(mktemp -d)
     echo '__global__ void kernel() {} int main() { kernel<<<1, 1>>>(); }' >"$folder/check.cu"
     /usr/local/cuda/bin/nvcc -o "$folder/check" "$folder/check.cu"
@@ -91,7 +116,8 @@ install_docker
 case $JETBRIDGE_CARD in
     10de:*)
         install_container_toolkit
-        install_pytorch
+        ask_driver
+        install_pytorch_for_driver
         install_nvcc
         ;;
     1002:*)

@@ -162,6 +162,16 @@ def test_a_script_gets_the_pytorch_for_the_card_and_the_installed_driver(root, c
     assert note.endswith(ending)
 
 
+@pytest.mark.parametrize(("release", "count"), [("12.9", 0), ("13.2", 0), ("13.10", 1), ("14.0", 1)])
+def test_the_preparation_compares_a_scripts_nvcc_with_the_driver(root, release, count):
+    write(root / "bin/python3", "#!/bin/sh\necho 13.2 100 0 0\n")
+    write(
+        root / "usr/local/cuda/bin/nvcc", f"#!/bin/sh\necho 'Cuda compilation tools, release {release}, V{release}.1'\n"
+    )
+    notes = run_with_script(root, "true").notes
+    assert [f"nvcc has CUDA {release}, and the driver only 13.2" in note for note in notes] == [True] * count
+
+
 @pytest.mark.parametrize(
     "content",
     [
