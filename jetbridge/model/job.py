@@ -44,7 +44,7 @@ class JobState(enum.StrEnum):
 
 
 class Cause(enum.StrEnum):
-    """Why the service ended a job. A guest that does not run its job names a cause of ``job_report`` instead."""
+    """Why the service ended a job. A guest that itself refuses or interrupts its job names a cause of ``job_report`` instead."""
 
     TIME_LIMIT = "time-limit"
     RESERVATION = "reservation"
@@ -140,6 +140,11 @@ class ServerJob:
     def is_in_guest(self) -> bool:
         return self.state in (JobState.STARTING, JobState.RUNNING)
 
+    @property
+    def is_unfinished(self) -> bool:
+        """Whether it has ended without a result, so that its owner may want to submit it again."""
+        return self.state in (JobState.INTERRUPTED, JobState.NOT_RUN)
+
     def is_due(self, request_id: str) -> bool:
         """Return whether this request may still start a guest with the job."""
         return request_id == self.request_id and self.state in (JobState.QUEUED, JobState.STARTING)
@@ -161,10 +166,10 @@ def after_report(job: ServerJob, report: JobReport | None, cause: Cause, now: da
         return job
     if report.state == job_report.NOT_RUN:
         return _not_run(job, report.cause, now)
-    job = replace(job, state=JobState.RUNNING, started_at=job.started_at or now, cause=None)
+    job = replace(job, state=JobState.RUNNING, started_at=job.started_at or now, cause=report.cause)
     if report.state == job_report.EXITED:
         state = JobState.FAILED if report.exit_code else JobState.SUCCEEDED
-        return replace(job, state=state, exit_code=report.exit_code, cause=report.cause, ended_at=now)
+        return replace(job, state=state, exit_code=report.exit_code, ended_at=now)
     return cut_short(job, cause, now) if report.state == job_report.INTERRUPTED else job
 
 
@@ -173,7 +178,8 @@ def cut_short(job: ServerJob, cause: Cause, now: datetime) -> ServerJob:
     if job.has_ended:
         return job
     code = cause.value if job.cause is None or cause is Cause.CANCELLED else job.cause
-    may_have_run = job.state is JobState.RUNNING or (job.is_in_guest and code in _LOSE_THE_REPORT)
+    may_have_lost_report = cause in _LOSE_THE_REPORT and code in _LOSE_THE_REPORT
+    may_have_run = job.state is JobState.RUNNING or (job.is_in_guest and may_have_lost_report)
     if may_have_run:
         return replace(job, state=JobState.INTERRUPTED, cause=code, ended_at=now)
     return _not_run(job, code, now)

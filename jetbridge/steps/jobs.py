@@ -89,6 +89,8 @@ def cause_of(job: ServerJob, operation: Operation) -> Cause:
     """Return why this operation ends the job."""
     details = operation.fields
     if details.request_id == job.request_id:
+        if details.error is not None and details.error_code is None and not details.cancelled:  # no step has raised it
+            return Cause.HOST_LOST
         return _BY_FAILURE.get(failure_code(WORKFLOWS[operation.kind], details), Cause.START_FAILED)
     if details.parent is not None:  # a drain releases the server before it moves it
         return Cause.MOVE
@@ -119,7 +121,7 @@ def action_ended(conn: Connection, seen: Server, operation: Operation) -> bool:
         return is_own or details.caller.user in (*Eviction, GUEST_USER)
     if job.state is JobState.QUEUED:  # the server had kept its devices, and its host now releases it
         jobs.save(conn, server.uuid, cut_short(job, cause, utcnow()))
-    elif job.state is JobState.STARTING and is_own and details.error_host is not None:
+    elif job.state is JobState.STARTING and is_own and details.error is not None:
         jobs.save(conn, server.uuid, replace(job, cause=cause.value))  # its host ends it, unless the guest does run
     return False
 

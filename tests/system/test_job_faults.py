@@ -8,6 +8,7 @@ from tests.system import recipes
 from tests.system.cloud import SEPARATE, fleet, gpu, host, new_cloud
 from tests.system.conftest import on_every_database
 from tests.system.jobs import Jobs, print_result, runs
+from tests.system.joined import JoinedCloud
 from tests.system.moves import KINDS, Guest, every_kind, force_down, prepare
 from tests.system.queues import gpus
 from tests.system.reservations import in_hours
@@ -121,6 +122,30 @@ def test_a_drain_and_an_evacuation_interrupt_the_job(launch):
     site.cloud.wait(evacuated, "ACTIVE", "SHUTOFF")
     assert site.outcome(evacuated) == ("interrupted", "host-lost")
     assert list(runs(site.cloud).values()) == [1, 1]
+
+
+@one_process
+@pytest.mark.parametrize("is_released", [True, False])
+def test_a_joined_host_that_drops_during_the_delivery_is_the_cause(tmp_path, is_released):
+    cloud = JoinedCloud(tmp_path)
+    cloud.write_fleet(fleet(host("h1", [gpu(1)], simulate={"delay": {"create_config_drive": 1}})))
+    cloud.start()
+    try:
+        site = Jobs(cloud)
+        guest = Guest(cloud, site.run(site.flavor(GPU), config_drive=True))
+        guest.do("os-stop")
+        if is_released:
+            guest.do("jetbridge:release")
+        site.submit(guest.id, "true").raise_for_status()
+        cloud.until(lambda: site.job(guest.id)["state"] == "starting", "the delivery has begun")
+        cloud.stop_host("h1")
+        site.pass_time(minutes=5)
+        cloud.until(lambda: site.view(guest.id)["task_state"] is None, "the start is given up")
+        cloud.start_host("h1")
+        cloud.wait_connected("h1")
+        assert (site.outcome(guest.id), site.run_count(guest.id)) == (("not_run", "host-lost"), 0)
+    finally:
+        cloud.stop()
 
 
 @one_process
