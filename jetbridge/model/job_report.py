@@ -7,7 +7,8 @@ because other output can cut a line. The end of the log precedes the result, as 
     jetbridge-job: ID log 0 aGVsbG8K;
     jetbridge-job: ID exited 0;
 
-The line ``disk-full`` before them says that the guest's disk was full when the job ended.
+The line ``disk-full`` before them says that the guest's disk was full when the job ended. ``left-work`` says that the
+guest has interrupted the job itself, to end background processes that may have been at work.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from jetbridge.model.recipes import RECIPES
 
 PREFIX = "jetbridge-job:"
 RUNNING, EXITED, INTERRUPTED, NOT_RUN = "running", "exited", "interrupted", "not_run"
-DISK_FULL = "disk-full"
+DISK_FULL, LEFT_WORK = "disk-full", "left-work"
 
 GUEST_LOG = "/var/log/jetbridge-job.log"
 """A link in the guest to the whole log of its latest job."""
@@ -30,6 +31,8 @@ LOG_BYTES = 16 * 1024
 PIECE_BYTES = 192
 SAVE_SECONDS = 45
 """From SIGTERM to SIGKILL. The guest needs the rest of a stop's minute to report and to shut down."""
+IDLE_SECONDS = 30
+"""For this long, the processes that a command has left behind must be idle before they are ended."""
 
 _END = rf"({EXITED}) (\d{{1,3}});|({INTERRUPTED});|({NOT_RUN}) ([a-z.-]{{1,65}});"
 _PIECE = r"log (\d{1,2}) ((?:[A-Za-z0-9+/]{4}){0,64}(?:[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=)?);"
@@ -38,6 +41,12 @@ _LOG_LINE = re.compile(rf"(?:\r?\n)?{PREFIX} [\w-]{{1,64}} log .*\n?".encode())
 _ESCAPE_SEQUENCE = re.compile(r"\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b\n]*(?:\x07|\x1b\\)")
 _CAUSES = {
     DISK_FULL: "The guest's disk is full or read-only.",
+    LEFT_WORK: "The command left processes in the background that were not idle, and they were ended. The job's log names"
+    " them. End your script with `wait` to wait for them, or with `kill` if they are only helpers.",
+    "mount-pending": "The guest was still mounting a file system. The job's log names it.",
+    "reboot-due": "The guest is about to reboot. Submit the job again after that.",
+    "tmp-in-memory": "The guest's /tmp is in memory, and could not be copied to its disk, where a job's files outlast the"
+    " stop. Move large files out of /tmp, or free disk space.",
     "copy-failed": "The guest could not unpack the job's folder. The job's log says why.",
     "no-program": "The guest could not find or execute the job's program.",
     "no-unit": "The guest's systemd could not start the job.",
@@ -47,7 +56,7 @@ _CAUSES = {
 
 
 class JobReport(NamedTuple):
-    """An ``exited`` job has an ``exit_code``, and one that was ``not_run`` or met a full disk has a ``cause``."""
+    """An ``exited`` job has an ``exit_code``, and one that was ``not_run``, met a full disk or left work has a ``cause``."""
 
     state: str
     exit_code: int | None = None
@@ -62,16 +71,21 @@ def read_report(console: bytes, job_id: str) -> JobReport | None:
     if end is None:
         return JobReport(RUNNING) if f"{PREFIX} {job_id} {RUNNING};".encode() in console else None
 
-    found = re.finditer(f"{start}{_PIECE}".encode(), console[: end.start()])
-    pieces = {int(each[1]): base64.b64decode(each[2]) for each in found}
-    count = max(pieces, default=-1) + 1
-    log = b"".join(pieces.get(number, _LOST_PIECE) for number in range(count))[-LOG_BYTES:]
-
+    log = _read_log(console[: end.start()], start)
     state, *details = (word.decode() for word in end.groups() if word)
-    if state == EXITED:
-        is_disk_full = f"{PREFIX} {job_id} {DISK_FULL};".encode() in console[: end.start()]
-        return JobReport(state, min(int(details[0]), 255), DISK_FULL if is_disk_full else None, log)
-    return JobReport(state, cause=details[0] if details else None, log=log)
+    if state == NOT_RUN:
+        return JobReport(state, cause=details[0], log=log)
+    possible_cause = DISK_FULL if state == EXITED else LEFT_WORK
+    is_named = f"{PREFIX} {job_id} {possible_cause};".encode() in console[: end.start()]
+    exit_code = min(int(details[0]), 255) if details else None
+    return JobReport(state, exit_code, possible_cause if is_named else None, log)
+
+
+def _read_log(console: bytes, start: str) -> bytes:
+    lines = re.finditer(f"{start}{_PIECE}".encode(), console)
+    pieces = {int(line[1]): base64.b64decode(line[2]) for line in lines}
+    count = max(pieces, default=-1) + 1
+    return b"".join(pieces.get(number, _LOST_PIECE) for number in range(count))[-LOG_BYTES:]
 
 
 def report_lines(job_id: str, report: JobReport) -> bytes:
@@ -89,7 +103,7 @@ def without_job_log(console: bytes) -> bytes:
 
 
 def explain(cause: str | None) -> str:
-    """Return why a job was not run. The sentence has none of the guest's own words."""
+    """Return why a guest did not run its job, or interrupted it. The sentence has none of the guest's own words."""
     recipe = (cause or "").partition(".")[0]
     if recipe in RECIPES:
         return f"The {RECIPES[recipe].title} recipe failed."

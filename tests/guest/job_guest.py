@@ -24,20 +24,16 @@ LOGIN_SERVICES = """mkdir /run/sshd; ssh-keygen -q -t ed25519 -N '' -f /run/key
 _LOGIN_UNITS = ("dbus.service", "dbus.socket", "systemd-logind.service", "ssh.service", "user-runtime-dir@.service")
 
 
-class Guest:
+class PlainGuest:
     """Only the home folder and the logs outlast a boot. The user is ada, and has Debian's startup files."""
 
     def __init__(self, folder):
-        assert (TORCH / "bin/torchrun").exists(), "run `make test-training`, which installs PyTorch"
         self.folder, self.shared, self.home = folder, folder / "shared", folder / "home"
-        (packages,) = TORCH.glob("lib/python*/site-packages")
-        version, root = packages.parent.name.removeprefix("python"), systemd_root()
-        self.layers = [folder / "files", conda(version), root]
-        self.mounts = [(self.home, "/home/ada"), (packages, "/opt/torch"), (folder / "log", "/var/log")]
+        root = systemd_root()
+        self.layers = [folder / "files", root]
+        self.mounts = [(self.home, "/home/ada"), (folder / "log", "/var/log")]
         (folder / "log").mkdir()
         shutil.copytree(root / "etc/skel", self.home)
-        self.write(f"{ML}/lib/python{version}/site-packages/torch.pth", "/opt/torch\n")
-        self.write(f"{ML}/bin/torchrun", f"#!{ML}/bin/python\n{(TORCH / 'bin/torchrun').read_text()}")
         self.write("/etc/hosts", f"127.0.0.1 localhost {os.uname().nodename}\n")
         units = {name: (root / "usr/lib/systemd/system" / name).read_text() for name in _LOGIN_UNITS}
         units |= {**UNITS, "user@.service": "[Service]\nExecStart=sleep infinity\n"}
@@ -78,8 +74,22 @@ class Guest:
         job = GuestJob(str(uuid4()), command, folder)
         self.output = self.boot(recipe_script([], job=job), user_data, afterwards)
         report = read_report((self.shared / "console").read_bytes(), job.id)
-        print(report.log.decode())
+        print(report and report.log.decode())
         return report
+
+
+class Guest(PlainGuest):
+    """It also has conda, and PyTorch in the environment ``ml``."""
+
+    def __init__(self, folder):
+        assert (TORCH / "bin/torchrun").exists(), "run `make test-training`, which installs PyTorch"
+        super().__init__(folder)
+        (packages,) = TORCH.glob("lib/python*/site-packages")
+        version = packages.parent.name.removeprefix("python")
+        self.layers.insert(1, conda(version))
+        self.mounts.append((packages, "/opt/torch"))
+        self.write(f"{ML}/lib/python{version}/site-packages/torch.pth", "/opt/torch\n")
+        self.write(f"{ML}/bin/torchrun", f"#!{ML}/bin/python\n{(TORCH / 'bin/torchrun').read_text()}")
 
     def init_conda(self, environment=None):
         self.boot(recipe_script([]), f"runuser -u ada -- {CONDA}/bin/conda init bash")

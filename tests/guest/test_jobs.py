@@ -80,6 +80,7 @@ def test_the_next_members_job_runs_in_turn_and_fails(members):
     assert (ended["state"], ended["exit_code"]) == ("failed", 3)
     assert ended["started_at"] > job(ann)["ended_at"]
     output = "".join(f"{number}\n" for number in range(1, 10000)) + "no data\n"
+    output += "\njetbridge: The command has failed, so its background processes are ended: sleep.\n"
     assert bo.run("jetbridge logs train --wait || echo $?") == f"{output[-16384:]}3\n"
     assert "failed (3)" in bo.run("jetbridge list")
     assert "code 3" in bo.run("jetbridge notices")

@@ -1,11 +1,17 @@
 #!/bin/sh
 # Starts a job's command in the environment of the login user's interactive shell. It runs as that user.
-# Usage: job-login.sh SHELL LOG, in a folder that has the file `command`. With `copy-name`, `copy.tar.gz` and
-# `unpack.py`, the command runs in a folder that is first unpacked.
+# Usage: job-login.sh SHELL LOG IDLE_SECONDS, in a folder that has the files `command` and `background`. With `copy-name`,
+# `copy.tar.gz` and `unpack.py`, the command runs in a folder that is first unpacked.
 
 shell=$1
 folder=${0%/*}
 exec >>"$2" 2>&1
+
+# Python runs under another name, so that a script's `pkill python` spares it. It runs this file again.
+if [ -n "${3-}" ] && [ -x /usr/bin/python3 ]; then
+    ln -s /usr/bin/python3 "$folder/watch" || exit
+    exec "$folder/watch" -I -S "$folder/background" "$folder/left-work" "$3" /bin/sh "$0" "$1" "$2"
+fi
 
 if [ -e "$folder/copy-name" ]; then
     python3 -I "$folder/unpack.py" "$folder/copy.tar.gz" "$HOME/$(cat "$folder/copy-name")" || exit

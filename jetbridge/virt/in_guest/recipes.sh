@@ -35,7 +35,9 @@ job_link=
 job_log_bytes=
 job_piece_bytes=
 job_save_seconds=
+job_idle_seconds=
 job_login=
+job_background=
 job_stop=
 job_log_end=
 job_unpack=
@@ -80,6 +82,8 @@ as_user() { runuser -u "$login" -- "$@"; }
 . ./parts/image-script.sh
 . ./parts/waiting-jobs.sh
 . ./parts/job.sh
+. ./parts/job-settle.sh
+. ./parts/job-tmp.sh
 . ./parts/job-now.sh
 
 # Prints the first account with a key. The user data may have replaced the image's default user.
@@ -139,6 +143,7 @@ hook) # The boot waits for this part.
     ;;
 boot) # The user data comes first, because it may set a mirror, a proxy or the accounts.
     mkdir -p "$results" && finish_cloud_init
+    await_reboot
     is_boot=yes
     shift
     ;;

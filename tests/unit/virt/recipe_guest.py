@@ -53,6 +53,7 @@ _PROGRAMS = {
     "dmesg": "cat kernel-log",
     "loginctl": "cat sessions",
     "systemctl": "",
+    "busctl": "",
     "systemd-run": "",
     "usermod": "",
     "sync": "",

@@ -43,6 +43,7 @@ write_job_files() {
     shell=$(awk -F: -v name="$login" '$1 == name { print $7 }' "$root/etc/passwd")
     case $shell in '' | *csh) shell=/bin/sh ;; esac # csh takes no command as a login shell
     install -d -m 700 -o "$login" "$job_folder" && printf %s "$job_login" >"$job_folder/login" || return
+    printf %s "$job_background" >"$job_folder/background" || return
     { printf 'exec '; echo "$job_command" | base64 -d; } >"$job_folder/command" || return
     [ -n "$job_archive" ] || return 0
     printf %s "$job_unpack" >"$job_folder/unpack.py" && echo "$job_copy_name" | base64 -d >"$job_folder/copy-name" &&
@@ -63,7 +64,7 @@ WorkingDirectory=~
 Environment=PYTHONUNBUFFERED=1
 EnvironmentFile=-/etc/environment
 ExecCondition=/bin/sh -c '! test -s $job_folder/begun'
-ExecStart=/bin/sh $job_folder/login $shell $job_log
+ExecStart=/bin/sh $job_folder/login $shell $job_log $job_idle_seconds
 ExecStop=+/bin/sh $job_script job-stopping
 ExecStopPost=+/bin/sh $job_script job-ended
 TimeoutStopSec=$job_save_seconds
@@ -84,6 +85,10 @@ mark_job() {
 # start_job [now]. The argument is for a guest that ran before its job.
 start_job() {
     [ ! -e "$job_marker" ] || return 0
+    # The service waits only a minute for a running guest.
+    if [ -n "${1-}" ]; then mount_seconds=5 copy_seconds=20; else mount_seconds=600 copy_seconds=600; fi
+    await_mounts "$mount_seconds"
+    [ -n "${1-}" ] || await_reboot
     mark_job || { end_job 'not_run disk-full'; return; }
     for recipe in $chosen; do
         result=$(cat "$results/$recipe")
@@ -91,6 +96,14 @@ start_job() {
         end_job "not_run $recipe.$result" "$root/var/log/jetbridge-$recipe.log"
         return
     done
+    if [ -n "$pending_mounts" ]; then
+        echo "jetbridge: These mounts are still under way:$pending_mounts" >>"$job_log"
+        end_job 'not_run mount-pending'
+        return
+    fi
+    if is_reboot_scheduled; then end_job 'not_run reboot-due'; return; fi
+    keep_tmp "$copy_seconds" 2>>"$job_log" || { end_job 'not_run tmp-in-memory'; return; }
+    note_failed_mounts >>"$job_log"
     if [ -e "$results/user-data" ]; then
         echo "jetbridge: cloud-init or the server's user data has failed. \`sudo cloud-init status --long\` says why." >>"$job_log"
     fi
@@ -129,6 +142,7 @@ stop_job() {
     listing=$root/sys/fs/cgroup/system.slice/jetbridge-job.service/cgroup.procs
     [ -e "$listing" ] || listing=$root/sys/fs/cgroup/systemd/system.slice/jetbridge-job.service/cgroup.procs
     find_job_processes || return 0
+    [ -n "${MAINPID-}" ] || [ -e "$job_folder/watch" ] || : >"$job_folder/left-work" # no Python has judged them
     python3 -I -c "$job_stop" $processes
     find_job_processes || return 0
     ending=
@@ -156,6 +170,9 @@ report_job_end() {
         "jetbridge: The server's disk is full"*) print_job_line disk-full; print_job_line disk-full ;;
     esac
     if [ -e "$job_folder/interrupted" ]; then
+        end_job interrupted
+    elif [ -e "$job_folder/left-work" ]; then
+        print_job_line left-work; print_job_line left-work
         end_job interrupted
     elif [ -e "$job_folder/no-program" ] && [ -e "$job_folder/now" ]; then # a typing error must not end the owner's turn
         end_job 'not_run no-program'
