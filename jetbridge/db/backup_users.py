@@ -18,7 +18,7 @@ from jetbridge.db import users as rows
 from jetbridge.db.tables import application_credentials, console_tickets, ended_access, logins, services, users
 from jetbridge.model.application_credential import ApplicationCredential
 from jetbridge.model.ended_access import EndedAccess, Key
-from jetbridge.model.user import UserRecords
+from jetbridge.model.user import StoredUser, UserRecords
 
 _SERVICES = sa.select(services.c.uuid)
 
@@ -55,6 +55,15 @@ def end_access(copy: Path, ended: Mapping[Key, EndedAccess]) -> None:
         if ended:
             ended_access.create(conn, checkfirst=True)
             rows.save_changes(conn, ended_access, rows.read_ended(conn), ended)
+
+
+def set_users(copy: Path, changed: Mapping[str, StoredUser]) -> bool:
+    """Store the rows. Return False if the backup is of a release without them."""
+    with connected(copy, "rw") as conn:
+        if not sa.inspect(conn).has_table(users.name):
+            return False
+        rows.save_changes(conn, users, rows.read(conn), changed)
+    return True
 
 
 def end_credentials(copy: Path) -> tuple[list[ApplicationCredential], list[ApplicationCredential]]:

@@ -134,7 +134,7 @@ class UserDirectory:
             lines, before, records = self._locked(conn)
             row = change(lines, overrides.accounts(lines, records.users))
             records = _save(conn, lines, before, records)
-            changed = replace(records, users={**records.users, row.name: row})
+            changed = endings.with_row(lines, records, row, utcnow(), secrets.token_hex(16))
             _save(conn, lines, records, changed, keeps_credentials=by_owner)
             return _account(lines, row)
 

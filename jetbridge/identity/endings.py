@@ -12,7 +12,7 @@ from datetime import datetime
 from jetbridge.identity import overrides
 from jetbridge.identity.overrides import digest
 from jetbridge.identity.users import PasswordEntry
-from jetbridge.model.ended_access import PASSWORD, EndedAccess, Key
+from jetbridge.model.ended_access import PASSWORD, PROJECT_AND_ROLES, EndedAccess, Key
 from jetbridge.model.user import Login, StoredUser, UserRecords
 
 Lines = Mapping[str, PasswordEntry]
@@ -76,6 +76,37 @@ def carry_over(records: UserRecords, ended: Mapping[Key, EndedAccess]) -> UserRe
     return replace(
         records, ended={**records.ended, **{key: replace(each, pending=True) for key, each in ended.items()}}
     )
+
+
+def with_row(lines: Lines, records: UserRecords, row: StoredUser, now: datetime, serial: str) -> UserRecords:
+    """Store a user's row. If it changes the project or the roles, record that under the new value ``serial``."""
+    users, ended = {**records.users, row.name: row}, dict(records.ended)
+    before, after = (overrides.accounts(lines, each).get(row.name) for each in (records.users, users))
+    if before and after and before.entry.principal != after.entry.principal:
+        record = EndedAccess(PROJECT_AND_ROLES, before.entry.principal.user_id, serial, None, now)
+        ended[record.key] = record
+    return replace(records, users=users, ended=ended)
+
+
+def with_later_access(lines: Lines, backup: UserRecords, current: UserRecords) -> dict[str, StoredUser]:
+    """Return the backup's rows with the projects and roles of the database that it replaces.
+
+    That database may itself be an older backup. Where no record shows which is later, no role is added.
+    """
+    users, accounts_now = dict(backup.users), overrides.accounts(lines, current.users)
+    for name, saved in overrides.accounts(lines, backup.users).items():
+        if name not in accounts_now or (now := accounts_now[name].entry.principal) == saved.entry.principal:
+            continue
+        saved_changes, changes = (_changes_of_access(each, now.user_id) for each in (backup, current))
+        if changes < saved_changes:
+            continue
+        roles = now.roles if changes - saved_changes else (now.roles & saved.entry.principal.roles or now.roles)
+        users[name] = replace(saved.stored, project=now.project_name, roles=",".join(sorted(roles)))
+    return users
+
+
+def _changes_of_access(records: UserRecords, user_id: str) -> set[Key]:
+    return {key for key in records.ended if key[:2] == (PROJECT_AND_ROLES, user_id)}
 
 
 def password_key(entry: PasswordEntry) -> Key:

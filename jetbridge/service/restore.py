@@ -13,7 +13,7 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
-from jetbridge.db import backup_channels, backup_networks, backup_servers, backup_users
+from jetbridge.db import backup_channels, backup_grants, backup_networks, backup_servers, backup_users
 from jetbridge.db.migrations.head import HEAD
 from jetbridge.db.snapshot import keep_revocations
 from jetbridge.errors import Conflict, Invalid, JetbridgeError
@@ -52,7 +52,7 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
         with tempfile.TemporaryDirectory(prefix=".restore-", dir=state) as scratch:
             staged = _extract(archive, manifest, state, Path(scratch), progress)
             host_advice = _keep_revocations(staged, state)
-            user_advice = keep_access_ended(manifest, staged, state)
+            user_advice = keep_access_ended(manifest, staged, state) + _keep_grants_ended(staged, state)
             network_advice = _keep_guests_closed(staged, state)
             notice_advice = _keep_recipients(staged, state)
             lost_changes = _lost_changes(staged, state)
@@ -132,6 +132,12 @@ def _require_space(image: Entry, size: int, state: Path, min_free_mb: int | None
     for folder in (state, (state / image.path).parent):
         if refusal := measure(folder, min_free_mb).refusal(size):
             raise Conflict(f"Nothing was restored. Image {image.path.name} does not fit: {refusal}.")
+
+
+def _keep_grants_ended(staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:
+    present = state / MAIN_DATABASE
+    copy = next((path for entry, path in staged if entry.path == Path(MAIN_DATABASE)), None)
+    return backup_grants.carry_over(copy, present) if copy and backup_users.have_common_history(copy, present) else []
 
 
 def _keep_guests_closed(staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:

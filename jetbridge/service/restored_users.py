@@ -5,6 +5,7 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 
 from jetbridge.db import backup_users
@@ -12,8 +13,9 @@ from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
 from jetbridge.identity import endings, overrides
 from jetbridge.identity.overrides import Account
-from jetbridge.identity.users import read_password_file
-from jetbridge.model.user import UserRecords
+from jetbridge.identity.users import Principal, read_password_file
+from jetbridge.model.application_credential import ApplicationCredential
+from jetbridge.model.user import StoredUser, UserRecords
 from jetbridge.service.backup import MAIN_DATABASE, Entry, Manifest
 from jetbridge.service.operator_files import NOTE, USERS, config_files
 
@@ -27,7 +29,7 @@ Accounts = Mapping[str, Account]
 
 
 def keep_access_ended(manifest: Manifest, staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:
-    """Carry the recorded removals and password changes into the unpacked database. Return what the operator must know.
+    """Carry the recorded changes of users into the unpacked database. Return what the operator must know.
 
     ``staged`` are the unpacked files, which are not yet in place. The service applies the records when it starts.
     """
@@ -44,6 +46,9 @@ def keep_access_ended(manifest: Manifest, staged: Sequence[tuple[Entry, Path]], 
     deleted, remaining = backup_users.end_credentials(copy)
     if not lines:
         return []
+    if not backup_users.have_common_history(copy, state / MAIN_DATABASE):
+        current = None
+    restored = replace(restored, users=_keep_later_access(copy, lines, backup, current))
     in_backup, after = (
         overrides.accounts(lines, backup.users),
         overrides.accounts(lines, _settled(lines, restored).users),
@@ -51,10 +56,8 @@ def keep_access_ended(manifest: Manifest, staged: Sequence[tuple[Entry, Path]], 
     report = list(_carried_over(in_backup, after))
     if report and not backup.logins:
         report.append("the backup is of an earlier release. If you go back to it, repeat these changes to users")
-    report += [
-        f"application credential {each.name} ({each.id}) ended after the backup, and stays ended" for each in deleted
-    ]
-    if current and backup_users.have_common_history(copy, state / MAIN_DATABASE):
+    report += map(_stays_ended, deleted)
+    if current:
         report += _brought_back(overrides.accounts(lines, current.users), in_backup, after)
     else:
         report.append(UNKNOWN)
@@ -62,6 +65,20 @@ def keep_access_ended(manifest: Manifest, staged: Sequence[tuple[Entry, Path]], 
     if not any(each.is_active_admin for each in after.values()):
         report.append(f"no admin is left. To add one, run as root: {_command_to_add_admin(manifest, state)}")
     return report
+
+
+def _keep_later_access(
+    copy: Path, lines: endings.Lines, backup: UserRecords, current: UserRecords | None
+) -> Mapping[str, StoredUser]:
+    """Give the users of the unpacked database their present projects and roles, and return its rows."""
+    if current is None:
+        return backup.users
+    users = endings.with_later_access(lines, backup, current)
+    return users if backup_users.set_users(copy, users) else backup.users
+
+
+def _stays_ended(credential: ApplicationCredential) -> str:
+    return f"application credential {credential.name} ({credential.id}) ended after the backup, and stays ended"
 
 
 def _lines_after_restore(
@@ -83,8 +100,16 @@ def _carried_over(in_backup: Accounts, after: Accounts) -> Iterator[str]:
     for name, account in sorted(in_backup.items()):
         if name not in after:
             yield f"user {name} was removed after the backup, and stays removed"
-        elif after[name].entry.bcrypt_hash != account.entry.bcrypt_hash:
+            continue
+        entry = after[name].entry
+        if entry.bcrypt_hash != account.entry.bcrypt_hash:
             yield f"user {name} keeps the password that was set after the backup"
+        if entry.principal != account.entry.principal:
+            yield f"user {name} stays {_access_of(entry.principal)}, as set after the backup"
+
+
+def _access_of(user: Principal) -> str:
+    return f"in project {user.project_name} as {', '.join(sorted(user.roles))}"
 
 
 def _brought_back(before: Accounts, in_backup: Accounts, after: Accounts) -> Iterator[str]:
@@ -99,10 +124,7 @@ def _brought_back(before: Accounts, in_backup: Accounts, after: Accounts) -> Ite
         if account.has_password and entry.bcrypt_hash != before[name].entry.bcrypt_hash:
             yield f"user {name} has the backup's password again. `jetbridge user passwd {word}` changes it"
         if entry.principal != before[name].entry.principal:
-            yield (
-                f"user {name} is in project {entry.principal.project_name} as {', '.join(sorted(entry.principal.roles))}"
-                f" again. `jetbridge user set {word}` changes that"
-            )
+            yield f"user {name} is {_access_of(entry.principal)} again. `jetbridge user set {word}` changes that"
 
 
 def _command_to_add_admin(manifest: Manifest, state: Path) -> str:

@@ -9,6 +9,8 @@ from contextlib import closing
 
 import httpx
 import pytest
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from jetbridge.cli.main import run
 from jetbridge.db.engine import Database
@@ -179,10 +181,10 @@ def test_a_restore_keeps_removals_and_new_passwords_and_names_what_it_brings_bac
             "user ana keeps the password that was set after the backup",
             "user changer keeps the password that was set after the backup",
             "user leaver was removed after the backup, and stays removed",
+            "user mover stays in project another as member, reader, as set after the backup",
             "user successor is not in the backup, and has no access",
-            "user mover is in project admin as member, reader again",
         ]
-        assert restore()[:4] == changes[:4], "a second restore, before the service has applied the first"
+        assert restore()[:5] == changes[:5], "a second restore, before the service has applied the first"
         monkeypatch.setattr("sys.stdin", io.StringIO(FIRST))
         assert run(shlex.split(no_admin.partition("as root: ")[2].replace("NAME", "rescuer"))[1:]) == 0
         cloud.client.auth = ("rescuer", FIRST)
@@ -199,6 +201,61 @@ def test_a_restore_keeps_removals_and_new_passwords_and_names_what_it_brings_bac
         for lost in (migrated(), b"damaged" * 1000):
             (cloud.state / "jetbridge.sqlite3").write_bytes(lost)
             assert "repeat any later removal" in restore()[0]
+
+
+@pytest.mark.slow
+def test_a_restore_gives_back_no_role_key_image_or_flavor(tmp_path, capsys):
+    def archive(name):
+        return [str(tmp_path / f"{name}.tar.gz"), "--state-dir", str(cloud.state)]
+
+    def roles_after_restoring(*names):
+        cloud.stop()
+        for name in names:
+            assert run(["restore", *archive(name), "--yes"]) == 0
+        cloud.start()
+        return {user["name"]: "admin" in user["roles"] for user in teams.ok("GET", USERS)["users"]}
+
+    with running(tmp_path, FLEET, with_users(tmp_path)) as cloud:
+        teams, access = Teams(cloud), {"tenant": stable_id("project", "vision")}
+        add(teams, "demoted", role="admin")
+        add(teams, "promoted")
+        for name in ("lost", "kept"):
+            teams.ok("POST", "/os-keypairs", {"keypair": {"name": name, "public_key": public_key()}})
+        image = f"/image/v2/images/{teams.ok('POST', '/image/v2/images', {'visibility': 'public'})['id']}"
+        private = {"id": "p", "name": "p", "ram": 512, "vcpus": 1, "disk": 1, "os-flavor-access:is_public": False}
+        teams.ok("POST", "/flavors", {"flavor": private})
+        teams.ok("POST", "/flavors/p/action", {"addTenantAccess": access})
+        assert teams.send("GET", image, user="ana").status_code == 200
+        assert run(["backup", *archive("monday")]) == 0
+
+        teams.ok("PATCH", f"{USERS}/demoted", {"roles": ["member"]})
+        teams.ok("PATCH", f"{USERS}/promoted", {"roles": ["admin"]})
+        teams.ok("DELETE", "/os-keypairs/lost")
+        teams.ok("POST", "/flavors/p/action", {"removeTenantAccess": access})
+        patch = '[{"op": "replace", "path": "/visibility", "value": "private"}]'
+        headers = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
+        cloud.client.patch(cloud.url + image, content=patch, headers=headers).raise_for_status()
+        assert run(["backup", *archive("friday")]) == 0
+
+        is_admin = roles_after_restoring("monday")
+        assert (is_admin["demoted"], is_admin["promoted"]) == (False, True)
+        assert cloud.client.get(cloud.url + USERS, auth=("demoted", FIRST)).status_code == 403
+        assert [each["keypair"]["name"] for each in teams.ok("GET", "/os-keypairs")["keypairs"]] == ["kept"]
+        assert [teams.send("GET", path, user="ana").status_code for path in (image, "/flavors/p")] == [404, 404]
+        assert "deleted key pairs stay deleted" in capsys.readouterr().out
+
+        cloud.execute_sql("DELETE FROM ended_access")  # as the last release left it
+        assert not roles_after_restoring("monday")["demoted"]
+
+        cloud.stop()
+        (cloud.state / "jetbridge.sqlite3").write_bytes(b"damaged" * 1000)
+        is_admin = roles_after_restoring("monday", "friday")
+        assert (is_admin["demoted"], is_admin["promoted"]) == (False, True)
+
+
+def public_key():
+    key = Ed25519PrivateKey.generate().public_key()
+    return key.public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH).decode()
 
 
 def test_a_backup_of_an_earlier_release_keeps_its_schema_and_a_lost_password_file_revives_no_user(tmp_path, capsys):

@@ -223,7 +223,7 @@ def test_the_cli_imports_no_heavy_modules_at_start() -> None:
 
 def test_a_joined_hosts_agent_imports_no_library_of_the_control_plane() -> None:
     """This keeps its memory below half of that of an agent with the database."""
-    modules = "cli.main cli.services cli.configuration service.host_process hostlink.host virt.libvirt.connection virt.libvirt.files"
+    modules = "cli.main cli.machine.services cli.machine.configuration service.host_process hostlink.host virt.libvirt.connection virt.libvirt.files"
     code = f"import sys, {', '.join(f'jetbridge.{name}' for name in modules.split())}; print(*sys.modules)"
     heavy = {"sqlalchemy", "fastapi", "kombu", "keystoneauth1", "requests", "httpx", "cryptography", "yaml"}
     assert not heavy.intersection(run_python(code).split())
