@@ -370,7 +370,7 @@ class TestTurns:
         site.cloud.wait(server, "SHUTOFF")
         assert "It still holds its Tesla T4. `jetbridge stop mine`" in site.type("list").err
         site.ok("POST", f"/servers/{server}/action", {"lock": None})
-        assert "still holds its Tesla T4" in site.type("stop", "mine").err
+        assert "has locked the server" in site.type("stop", "mine", code=1).err
         site.ok("POST", f"/servers/{server}/action", {"unlock": None})
         assert "has given back" in site.type("stop", "mine").out
 

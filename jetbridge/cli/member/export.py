@@ -151,6 +151,7 @@ def send_import(
     from jetbridge.cli.shared.output import cell, note, print_json, warn
 
     client.seconds = max(client.seconds, _COPY_SECONDS)
+    watch.outlast_outages(client)
     content = with_progress("Importing", size, chunks)
     result = client.archives.send_import(content, options)
     uuid = str(result["id"])
