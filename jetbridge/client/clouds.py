@@ -15,6 +15,11 @@ from jetbridge.client.proxies import is_local
 
 DEFAULT_CLOUD = "jetbridge"
 SYSTEM_CLOUDS = Path("/etc/openstack/clouds.yaml")
+_AUTH_VARIABLES = (
+    *("auth_url", "username", "user_id", "password", "user_domain_name", "user_domain_id", "token"),
+    *("project_name", "project_id", "project_domain_name", "project_domain_id"),
+    *("application_credential_id", "application_credential_name", "application_credential_secret"),
+)
 
 
 def read_cloud(path: Path, name: str) -> Mapping[str, Any] | None:
@@ -76,6 +81,12 @@ def parse_clouds(data: bytes | str) -> Mapping[str, Any]:
     return clouds
 
 
+def cloud_of_environment() -> Mapping[str, Any]:
+    """Return the cloud that OS_AUTH_URL and its companions describe."""
+    auth = {name: value for name in _AUTH_VARIABLES if (value := os.environ.get(f"OS_{name.upper()}"))}
+    return {"auth": auth, "verify": os.environ.get("OS_INSECURE", "").lower() not in ("true", "1")}
+
+
 def config_folder() -> Path:
     return Path(os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config") / "openstack"
 
@@ -119,7 +130,8 @@ class Login:
 
         try:
             config = OpenStackConfig(config_files=[str(self.path)], load_yaml_config=self.path is not None)
-            region = config.get_one(self.name if self.path else None, auth=self._completed(keystone_url))
+            auth = self._completed(keystone_url)
+            region = config.get_one(self.name if self.path else None, auth=auth, auth_type=self._implied_type())
             if "password" in region.config["auth_type"] and not region.auth.get("password"):
                 raise ConfigException("no password is set")
             session = region.get_session()
@@ -135,13 +147,20 @@ class Login:
         except (exceptions.ClientException, ConfigException, TypeError) as error:
             outages = (exceptions.ConnectionError, exceptions.DiscoveryFailure, exceptions.ServiceUnavailable)
             code = UNREACHABLE if isinstance(error, outages) else FAILURE
-            fix = (
-                "Check the application credential in the cloud that OS_CLOUD names"
-                if "application_credential_secret" in self.auth
-                else "Check username, password and project_name in the cloud that OS_CLOUD names, or set OS_USERNAME,"
+            raise ClientError(f"the Keystone login failed: {str(error).rstrip('.')}. {self._advice()}", code) from None
+
+    def _implied_type(self) -> str | None:
+        """An application credential in the environment needs no OS_AUTH_TYPE."""
+        return "v3applicationcredential" if self.path is None and "application_credential_secret" in self.auth else None
+
+    def _advice(self) -> str:
+        if "application_credential_secret" not in self.auth:
+            return (
+                "Check username, password and project_name in the cloud that OS_CLOUD names, or set OS_USERNAME,"
                 " OS_PASSWORD and OS_PROJECT_NAME"
             )
-            raise ClientError(f"the Keystone login failed: {str(error).rstrip('.')}. {fix}", code) from None
+        place = "the cloud that OS_CLOUD names" if self.path else "OS_APPLICATION_CREDENTIAL_ID and its companions"
+        return f"Check the application credential in {place}"
 
     def _completed(self, keystone_url: str | None) -> dict[str, Any]:
         """Return ``auth``, with missing password-login fields filled from the OS_* variables and the defaults."""

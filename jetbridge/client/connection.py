@@ -10,7 +10,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from jetbridge.client.api import Client
-from jetbridge.client.clouds import DEFAULT_CLOUD, Login, read_cloud
+from jetbridge.client.clouds import DEFAULT_CLOUD, Login, cloud_of_environment, read_cloud
 from jetbridge.client.errors import UNREACHABLE, USAGE, ClientError
 from jetbridge.client.locations import clouds_to_query, selected_cloud, state_dir_or_default
 from jetbridge.client.session import DEFAULT_URL, START_COMMANDS
@@ -44,7 +44,7 @@ def client_for(
     *,
     warn: Callable[[str], None] | None = None,
 ) -> Client:
-    """Return a client for ``url``, else for the service in clouds.yaml, else for the default address.
+    """Return a client for ``url``, else for the service in clouds.yaml, else for OS_AUTH_URL, else for the default address.
 
     ``warn`` is called for a setting that is ignored. Raises ``ClientError``.
     """
@@ -54,6 +54,8 @@ def client_for(
     if not url:  # which must work without a readable file
         path = clouds_to_query(state_dir)
         cloud, missing_clouds_file = _cloud_or_default(path, cloud_name, state_dir)
+    if missing_clouds_file and not os.environ.get("OS_CLOUD") and os.environ.get("OS_AUTH_URL"):
+        cloud, path, missing_clouds_file = cloud_of_environment(), None, None
     auth = cloud.get("auth")
     if not isinstance(auth, Mapping):
         auth = {}
@@ -130,4 +132,4 @@ def _needs_token_first(client: Client, auth: Mapping[str, Any], given_user: str 
         return False
     # The embedded identity service shares the API's address, and the API accepts its passwords directly.
     may_be_embedded = urlsplit(str(auth["auth_url"])).path.startswith("/identity")
-    return not (may_be_embedded and client.password)
+    return not (may_be_embedded and client.user and client.password)

@@ -1,5 +1,6 @@
 """Application credentials log in for their user, with limited rights, until they or the user's access end."""
 
+import os
 import sqlite3
 from contextlib import closing
 from datetime import timedelta
@@ -270,3 +271,28 @@ def test_a_credential_deletes_its_users_server_but_not_a_colleagues(teams):
     teams.cloud.wait_gone(own)
     program.delete()
     teams.delete_all()
+
+
+@pytest.mark.slow
+def test_without_a_stored_login_the_command_takes_os_auth_url_and_its_companions(teams, tmp_path, monkeypatch, capsys):
+    def whoami(code=0, **variables):
+        with monkeypatch.context() as patch:
+            patch.setattr(os, "environ", {"HOME": str(tmp_path), "OS_AUTH_URL": f"{teams.cloud.url}/identity/v3"})
+            os.environ.update({f"OS_{name.upper()}": value for name, value in variables.items()})
+            assert run(["whoami"]) == code, capsys.readouterr()
+        return "".join(capsys.readouterr())
+
+    program = Program(teams.cloud, "ana", "secret", name="environment")
+    credential = {f"application_credential_{name}": program.credential[name] for name in ("id", "secret")}
+    for auth_type in ({}, {"auth_type": "v3applicationcredential"}):
+        shown = whoami(**credential, **auth_type)
+        assert ("ana of project vision" in shown, "clouds.yaml" in shown) == (True, False)
+    assert "ali of project vision" in whoami(username="ali", password="secret", project_name="vision")
+    assert "no clouds.yaml defines" in whoami(2, cloud="other", **credential)
+    program.delete()
+    assert "OS_APPLICATION_CREDENTIAL_ID" in whoami(1, **credential)
+
+    stored = {"auth": {"auth_url": f"{teams.cloud.url}/identity/v3", "username": "bo", "password": "secret"}}
+    (tmp_path / ".config/openstack").mkdir(parents=True)
+    (tmp_path / ".config/openstack/clouds.yaml").write_text(yaml.safe_dump({"clouds": {"jetbridge": stored}}))
+    assert "bo of project" in whoami(**credential)

@@ -34,7 +34,7 @@ def whoami(service: Service, as_json: Json = False) -> None:
     session = client.console.session()
     user, project, roles = session["user"], session["project"], session["roles"]
     cloud = file = None
-    if not service.url and not client.missing_clouds_file:
+    if not service.url and clouds_to_query(service.state_dir).exists():
         cloud, file = selected_cloud(service.state_dir), str(clouds_to_query(service.state_dir))
     if as_json:
         ids = {"user_id": session["user_id"], "project_id": session["project_id"]}
