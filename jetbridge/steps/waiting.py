@@ -12,7 +12,7 @@ from jetbridge.errors import Conflict, JetbridgeError, NotFound, ServiceUnavaila
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.operation import Operation
 from jetbridge.model.turn_rules import with_values
-from jetbridge.model.waiting import WAIT_KEY, requested_wait, wait_seconds
+from jetbridge.model.waiting import WAIT_KEY, longest_wait, requested_wait, wait_seconds
 from jetbridge.model.workflow import WAIT, WAIT_EVENT, Update, storing
 from jetbridge.steps import workflows
 from jetbridge.steps.runner import StepRun
@@ -24,6 +24,11 @@ def granted_seconds(conn: Connection, flavor: Flavor, asked: str | None, setting
     """Return how long a server's start or unshelve waits. Raises ``Invalid`` if it has ``asked`` for too much."""
     flavor = with_present_key(conn, flavor)
     return wait_seconds(flavor) if asked is None else requested_wait(flavor, asked, settings.queue_max_wait_hours)
+
+
+def longest_seconds(conn: Connection, flavor: Flavor, settings: Settings) -> int:
+    """Return the longest wait for which a server's start or unshelve can ask."""
+    return longest_wait(with_present_key(conn, flavor), settings.queue_max_wait_hours)
 
 
 def with_present_key(conn: Connection, flavor: Flavor) -> Flavor:

@@ -55,6 +55,17 @@ def test_a_stopped_server_is_released_and_starts_without_its_gpu_while_that_is_b
     expect(open_journey(page, cloud, "Start mine")).to_contain_text("Claim devices again")
 
 
+def test_a_start_whose_gpu_is_taken_while_its_dialog_is_open_joins_the_queue(page, cloud):
+    server = boot_as(cloud, "member", "mine")
+    cloud.act(server, "jetbridge:stop")
+    cloud.wait(server, "SHUTOFF")
+    sign_in(page, cloud, "member", f"servers/{server}")
+    button(page, "Start").click()
+    boot_as(cloud, "outsider", "theirs")
+    page.get_by_role("dialog").get_by_role("button", name="Start").click()
+    expect(page.locator(".heading")).to_contain_text("Waiting")
+
+
 def test_a_member_asks_to_wait_for_a_launch_and_for_a_start(page, cloud):
     server = boot_as(cloud, "member", "mine")
     cloud.act(server, "os-stop")

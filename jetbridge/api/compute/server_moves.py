@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, Literal
 
 from fastapi import Response
-from pydantic import Field
+from pydantic import Field, StrictBool
 
 from jetbridge.api import fields
 from jetbridge.api.agents import SOURCE
@@ -17,7 +17,7 @@ from jetbridge.api.compute.action_arguments import parse_argument, parse_optiona
 from jetbridge.api.compute.fit_check import DoesNotFit
 from jetbridge.api.compute.server_requests import FlavorRef
 from jetbridge.api.compute.server_turns import take_pending_rules
-from jetbridge.api.compute.server_workflows import begin, load_for_workflow, next_spec, start
+from jetbridge.api.compute.server_workflows import begin, check_claim, load_for_workflow, next_spec, start
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.compute.zones import require_zone
 from jetbridge.api.microversions import check_request
@@ -50,6 +50,7 @@ class Unshelve(Migrate):
 
 class UnshelveAndWait(fields.Body):
     wait: fields.Line | None = None
+    wait_if_overtaken: StrictBool = False
     duration: fields.Line | None = None
 
 
@@ -162,11 +163,19 @@ def unshelve(call: Call, server_id: str, argument: Any) -> Response:
 
 def unshelve_and_wait(call: Call, server_id: str, argument: Any) -> Response:
     body = parse_argument(UnshelveAndWait, "jetbridge:unshelve", argument)
-    return _unshelve(call, server_id, Unshelve.model_validate({}), body.wait, body.duration)
+    return _unshelve(
+        call, server_id, Unshelve.model_validate({}), body.wait, body.duration, wait_if_overtaken=body.wait_if_overtaken
+    )
 
 
 def _unshelve(
-    call: Call, server_id: str, body: Unshelve, wait: str | None = None, duration: str | None = None
+    call: Call,
+    server_id: str,
+    body: Unshelve,
+    wait: str | None = None,
+    duration: str | None = None,
+    *,
+    wait_if_overtaken: bool = False,
 ) -> Response:
     take_pending_rules(call, server_id, "unshelve", wait, duration)
     server, spec = load_for_workflow(call, server_id, "unshelve")
@@ -178,6 +187,10 @@ def _unshelve(
             require_zone(conn, spec.availability_zone, body.host)
         seconds = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings)
     spec = next_spec(call, server, spec, host=_destination(call, server, body.host))
+    if wait_if_overtaken and wait is None:
+        check_claim(call, server, "unshelve", replace(spec, stated_seconds=stated))
+        with call.services.database.read() as conn:
+            seconds = waiting.longest_seconds(conn, server.flavor, call.services.settings)
     begin(call, server, "unshelve", spec, update=storing(wait_seconds=seconds), stated_seconds=stated)
     return Response(status_code=202)
 

@@ -52,6 +52,7 @@ class StartOnHost(fields.Body):
 class Start(StartOnHost):
     stay: StrictBool = False
     wait: fields.Line | None = None
+    wait_if_overtaken: StrictBool = False
 
 
 def power(
@@ -63,11 +64,13 @@ def power(
     wait: str | None = None,
     duration: str | None = None,
     job: JobContent | None = None,
+    wait_if_overtaken: bool = False,
 ) -> Response:
     """Queue a power action, with the release or the claim that the server needs for it.
 
     ``stay`` forbids a move. ``wait`` is how long a start asks to wait for devices, and ``duration`` how long it needs
-    them. ``job`` is for an action that runs one.
+    them. ``job`` is for an action that runs one. With ``wait_if_overtaken``, a start without ``wait`` must fit now, and
+    waits if another request then gets its devices first.
     """
     context = call.context
 
@@ -78,6 +81,9 @@ def power(
         if job is not None:
             jobs.submit(conn, context, server, job)
         if action.claims:
+            granted = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings)
+            if wait_if_overtaken and wait is None:
+                granted = waiting.longest_seconds(conn, server.flavor, call.services.settings)
             durations.request(conn, server, server_durations.of_start(server, action, duration))
             return turns.begin_start(
                 conn,
@@ -88,7 +94,7 @@ def power(
                 without_gpus=action.without_gpus,
                 stay=stay,
                 transition=action.transition,
-                wait_seconds=waiting.granted_seconds(conn, server.flavor, wait, call.services.settings),
+                wait_seconds=granted,
             )
         if duration is not None:
             server_durations.shorten_for_start(call, conn, server, duration)
@@ -209,7 +215,15 @@ def _starts_without_gpus(call: Call, server_id: str) -> bool:
 def start(call: Call, server_id: str, argument: Any) -> Response:
     body = parse_argument(Start, "jetbridge:start", argument)
     name = "start-without-gpus" if body.without_gpus else "start"
-    return power(call, server_id, name, stay=body.stay, wait=body.wait, duration=body.duration)
+    return power(
+        call,
+        server_id,
+        name,
+        stay=body.stay,
+        wait=body.wait,
+        duration=body.duration,
+        wait_if_overtaken=body.wait_if_overtaken,
+    )
 
 
 def start_on_host(call: Call, server_id: str, argument: Any) -> Response:

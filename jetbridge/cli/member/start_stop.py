@@ -215,10 +215,12 @@ def _offer_queue(client: Client, sentence: SentenceView | None) -> str | None:
 def _start_action(
     server: ServerView, *, without_gpus: bool, stay: bool, queue: str | None, duration: str | None
 ) -> dict[str, Any]:
-    turn = {"wait": queue, "duration": duration}
+    # At a terminal the user would be offered the queue, so a faster colleague must not make the start fail.
+    may_be_offered = queue is None and sys.stdin.isatty() and server["vm_state"] != "error"
+    turn = {"wait": queue, "duration": duration, "wait_if_overtaken": may_be_offered}
     if server["vm_state"] == SHELVED and not without_gpus and not stay:
         return {"jetbridge:unshelve": turn}
-    if (queue, duration) != (None, None):
+    if any(turn.values()):
         return {"jetbridge:start": {"without_gpus": without_gpus, "stay": stay, **turn}}
     if stay:
         return {"jetbridge:startOnHost": {"without_gpus": without_gpus}}

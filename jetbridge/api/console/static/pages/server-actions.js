@@ -10,7 +10,7 @@ import { keepPassword, newPassword } from "../components/passwords.js";
 import { happened } from "../components/sentences.js";
 import { button, hint, toast } from "../components/ui.js";
 import { deletedVolumeWarnings } from "../components/volumes.js";
-import { COMPUTE, can, get, OURS, send, url } from "../lib/api.js";
+import { ApiError, COMPUTE, can, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { duration, shortDuration } from "../lib/format.js";
 import { href } from "../lib/route.js";
@@ -37,11 +37,18 @@ const post = (name, fixed) => (server, values) =>
     [name]: Object.keys(values).length ? values : (fixed ?? null),
   });
 
-/** Sends an action with the dialog's duration, or else its plain form. @param {string} name @param {string} [plain] @returns {Action["run"]} */
-const postStating =
-  (name, plain = name) =>
-  (server, values, closed) =>
-    (statedIn(values) ? post(name, { duration: statedIn(values) }) : post(plain))(server, {}, closed);
+/** Sends a start that looked possible. If another request has been faster, it joins the queue. @param {Server} server @param {string} name @param {object} fields */
+async function startOrWait(server, name, fields) {
+  const start = (/** @type {object} */ wait) =>
+    send("POST", url(COMPUTE, "servers", server.id, "action"), { [name]: { ...fields, ...wait } });
+  try {
+    await start({ wait_if_overtaken: true });
+  } catch (error) {
+    const wait = error instanceof ApiError && error.sentence?.fields.wait;
+    if (!wait) throw error;
+    await start({ wait });
+  }
+}
 
 /** @param {Action["run"]} run @returns {Action["run"]} */
 const thenLeave =
@@ -87,12 +94,8 @@ const ACTIONS = {
       server["jetbridge:footprint"]
         ? "The server gets GPUs and boots. If its host has none free, it moves to another host with its disks."
         : "The guest boots with the devices it holds.",
-    run: (server, values, closed) =>
-      (values.stay ? postStating("jetbridge:startOnHost") : postStating("jetbridge:start", "os-start"))(
-        server,
-        values,
-        closed,
-      ),
+    run: (server, values) =>
+      startOrWait(server, "jetbridge:start", { stay: Boolean(values.stay), duration: statedIn(values) }),
     fields: async (server) => [
       durationField(),
       server["jetbridge:footprint"] === "disks_only" && checkbox("stay", "Stay on its host"),
@@ -102,7 +105,7 @@ const ACTIONS = {
     label: "Start without GPUs",
     common: true,
     effect: "The guest boots with its CPUs and memory only, for example to copy results.",
-    run: post("jetbridge:startWithoutGpus"),
+    run: (server) => startOrWait(server, "jetbridge:start", { without_gpus: true }),
   },
   "run-job": {
     label: "Run a job",
@@ -177,7 +180,7 @@ const ACTIONS = {
     label: "Unshelve",
     prominent: true,
     effect: "The server starts from its saved disk on a host with free devices.",
-    run: postStating("jetbridge:unshelve", "unshelve"),
+    run: (server, values) => startOrWait(server, "jetbridge:unshelve", { duration: statedIn(values) }),
     fields: async () => durationField(),
   },
   "change-flavor": {
