@@ -52,10 +52,7 @@ def client_for(
     path, missing_clouds_file = None, None
     cloud: Mapping[str, Any] = {}
     if not url:  # which must work without a readable file
-        path = clouds_to_query(state_dir)
-        cloud, missing_clouds_file = _cloud_or_default(path, cloud_name, state_dir)
-    if missing_clouds_file and not os.environ.get("OS_CLOUD") and os.environ.get("OS_AUTH_URL"):
-        cloud, path, missing_clouds_file = cloud_of_environment(), None, None
+        cloud, path, missing_clouds_file = _find_cloud(cloud_name, state_dir)
     auth = cloud.get("auth")
     if not isinstance(auth, Mapping):
         auth = {}
@@ -90,13 +87,15 @@ def client_for(
     return client
 
 
-def _cloud_or_default(path: Path, name: str, state_dir: Path | None) -> tuple[Mapping[str, Any], Path | None]:
-    """Return the cloud. If its file is missing, return no settings and that file."""
-    cloud = read_cloud(path, name)
-    if cloud is None:
-        _check_default_is_meant(path, name, state_dir)
-        return {}, path
-    return cloud, None
+def _find_cloud(name: str, state_dir: Path | None) -> tuple[Mapping[str, Any], Path | None, Path | None]:
+    """Return the cloud, its file, and the file that is missing if only the default address remains."""
+    path = clouds_to_query(state_dir)
+    if (cloud := read_cloud(path, name)) is not None:
+        return cloud, path, None
+    _check_default_is_meant(path, name, state_dir)
+    if os.environ.get("OS_AUTH_URL") and not os.environ.get("OS_CLOUD"):
+        return cloud_of_environment(), None, None
+    return {}, None, path
 
 
 def _check_default_is_meant(missing: Path, cloud_name: str, state_dir: Path | None) -> None:
