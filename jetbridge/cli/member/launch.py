@@ -197,7 +197,7 @@ def launch(
         if is_new and server["vm_state"] == "error":
             _remove_failed(client, server)
         is_test = any(each["builtin"] and each["id"] == server["image_id"] for each in choices.options["images"])
-        identity = _identity_option(key_file, public_key)
+        identity = ssh_keys.identity_option(key_file, public_key)
         finish(
             client, server["id"], wait=not until_running, has_system=not is_test, as_json=as_json, ssh_options=identity
         )
@@ -309,6 +309,7 @@ def _create(client: Client, choices: Choices, request: _Request) -> ServerView:
         **({"user_data": request.user_data} if request.user_data else {}),
         **storage.server_fields(image["id"]),
     }
+    watch.outlast_outages(client)
     hints = storage.hints() | ({} if wait is None else {WAIT_HINT: wait})
     with (
         nullcontext(request.key_name)
@@ -322,7 +323,6 @@ def _create(client: Client, choices: Choices, request: _Request) -> ServerView:
             job_folder=request.folder,
             duration=request.duration,
         )
-    watch.outlast_outages(client)
     if client.servers.ids_named(request.name) != [uuid]:  # the API allows equal names
         remove(client, uuid)
         raise CliError(f"another server named {request.name} was created meanwhile. See `jetbridge list`")
@@ -375,9 +375,9 @@ def _wait(client: Client, flavor: LaunchFlavor, image: LaunchImage, storage: Sto
         flavor["id"], image=image["id"], duration=request.duration, disk_gb=storage.disk_gb, shares=storage.shares
     )
     _warn_of_findings(dry_run)
-    if dry_run["fits"]:
-        return request.queue
     sentence, longest = dry_run["sentence"], dry_run["max_wait_seconds"]
+    if dry_run["fits"]:  # another request can still be faster
+        return format_duration(longest) if request.queue is None and longest else request.queue
     if not longest:
         _tell_of_duration(sentence)
         raise refusal(dry_run["summary"], sentence)
@@ -452,10 +452,3 @@ def _remove_failed(client: Client, server: ServerView) -> None:
     cause = said(server["sentence"], advice=False) or "The server could not be created."
     detail = f"{server['fault']} See `jetbridge explain {server['id']}`"
     raise CliError(detail, headline=f"{cause} Nothing is left of it, so you can launch again.")
-
-
-def _identity_option(key_file: Path | None, public_key: str | None) -> str:
-    """Return what `jetbridge ssh` needs for a key that it would not find in ~/.ssh."""
-    if key_file is None or public_key is None or ssh_keys.identity_of(public_key):
-        return ""
-    return f" -- -i {shlex.quote(str(key_file.absolute()).removesuffix('.pub'))}"

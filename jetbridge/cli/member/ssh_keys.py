@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import itertools
 import os
+import shlex
 import subprocess
 import sys
 import tempfile
@@ -15,7 +16,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.failures import UNREACHABLE, USAGE, CliError
 from jetbridge.cli.shared.output import note
 from jetbridge.cli.shared.prompts import agrees
 
@@ -67,6 +68,14 @@ def identity_of(public_key: str) -> Path | None:
     return None
 
 
+def identity_option(key_file: Path | None, public_key: str | None) -> str:
+    """Return what `jetbridge ssh` needs for a key that it would not find in ~/.ssh. A public half selects an agent's key."""
+    if key_file is None or public_key is None or identity_of(public_key):
+        return ""
+    private = Path(str(key_file).removesuffix(".pub"))
+    return f" -- -i {shlex.quote(str((private if private.is_file() else key_file).absolute()))}"
+
+
 def identities_for(client: Client, uuid: str) -> list[Path]:
     """Return the file of a server's key, if it is in ~/.ssh. ssh would then skip its default files, so they follow."""
     try:
@@ -92,15 +101,26 @@ def key_pair(client: Client, public_key: str) -> Iterator[str]:
     """Yield the name of the user's key pair with this key. If the block is refused, a new pair is removed again."""
     registered = {each["name"]: each["public_key"] for each in client.keypairs.list()}
     name = key_pair_name(public_key, registered)
-    if name not in registered:
-        client.keypairs.create(name, public_key.strip().splitlines()[0])
+    is_new = name not in registered and _register(client, name, public_key)
     try:
         yield name
-    except CliError:
-        if name not in registered:
+    except CliError as error:
+        if is_new and error.code != UNREACHABLE:
             with suppress(CliError):
                 client.keypairs.delete(name)
         raise
+
+
+def _register(client: Client, name: str, public_key: str) -> bool:
+    """Return False if another command of this user has been faster."""
+    try:
+        client.keypairs.create(name, public_key.strip().splitlines()[0])
+    except CliError:
+        registered = {each["name"]: _material(each["public_key"]) for each in client.keypairs.list()}
+        if registered.get(name) != _material(public_key):
+            raise
+        return False
+    return True
 
 
 def folder() -> Path:
@@ -131,6 +151,8 @@ def _create(yes: bool) -> Path:
             os.link(new, path)  # unlike a rename, this fails if the file has appeared meanwhile
             os.link(_public_file(new), _public_file(path))
     except OSError as error:
+        if isinstance(error, FileExistsError) and path.is_file():  # another command has been faster
+            return path
         raise CliError(f"cannot create {path}: {error.strerror}. Give a public key with --key-file FILE") from None
     note(f"created the SSH key {path}. It has no passphrase; `ssh-keygen -p` adds one")
     return path
