@@ -15,6 +15,7 @@ from jetbridge.compute import (
     disks,
     full_disk,
     jobs,
+    kept_disks,
     logins,
     lost_disks,
     lost_volumes,
@@ -265,6 +266,9 @@ class ComputeAgent:
             "find_changes": self._find_changes,
             "tidy_volumes": self._tidy_volumes,
             "discard_disk": self._discard_disk,
+            "tidy_kept_disks": partial(kept_disks.handle_tidy, self.host),
+            "make_room": partial(kept_disks.handle_make_room, self.host),
+            "may_keep_disk": partial(kept_disks.handle_may_keep, self.host),
             "recover_volume": self._recover_volume,
             "console_output": self._console_output,
             "list_consoles": partial(queries.list_consoles, self.host),
@@ -454,13 +458,13 @@ class ComputeAgent:
             return
         if event.kind in ("domain-stopped", "domain-changed"):  # a pause or resume is recorded like a stop
             with self._event_lock:
-                if event.name in self._stop_waits.ignored:
-                    return
-                if len(self._waiting_events) < MAX_WAITING_EVENTS:
+                is_ignored = event.name in self._stop_waits.ignored
+                if not is_ignored and len(self._waiting_events) < MAX_WAITING_EVENTS:
                     self._unrecorded_stops.add(event.name)
             if event.kind == "domain-stopped":
                 self._stop_waits.stopped(event.name)
-            self._queue_event(("stop", event.name), partial(self._handle_domain_stop, event.name))
+            if not is_ignored:
+                self._queue_event(("stop", event.name), partial(self._handle_domain_stop, event.name))
         elif event.kind == "domain-io-error":
             # Resuming at once would spin if the guest's disk is on another file system than the one measured.
             self._queue_event(("scan", "paused guests"), partial(self._check_paused_guests, may_resume=False))

@@ -68,11 +68,11 @@ def _findings(host: AgentHost) -> list[AuditFinding]:
     findings += manual_edits.findings(host, view)
     findings += released_guests.findings(view)
     findings += shares.findings(host, view)
-    findings += [_lost_disk_finding(host, disk, view) for disk in lost_disks.find(host)]
+    findings += _lost_disk_findings(host, view)
     findings += volume_records.findings(host)
     findings += _reverted_resizes(host, view)
     findings += _guests_without_disks(view, owners)
-    findings += [_retained_disk_finding(host, claim) for claim in view.claims if claim.role is Role.RETAINED]
+    findings += [_retained_disk_finding(host, claim) for claim in view.claims if _is_earlier_disk(claim)]
     if host.placement is not None:
         findings += _allocation_findings(host, host.placement.by(host.source), view)
     return findings
@@ -128,6 +128,10 @@ def _guests_without_disks(view: HostView, owners: Mapping[str, str | None]) -> l
     ]
 
 
+def _is_earlier_disk(claim: Claim) -> bool:
+    return claim.role is Role.RETAINED and not claim.server.deleted
+
+
 def _retained_disk_finding(host: AgentHost, claim: Claim) -> AuditFinding:
     path = host.connection.folders.path(claim.server.folder)
     text = f"is an earlier disk of server {claim.server.uuid}. It stays in {path} until the server is deleted."
@@ -138,6 +142,17 @@ def _retained_disk_finding(host: AgentHost, claim: Claim) -> AuditFinding:
 def _removal_commands(info: DomainInfo) -> list[str]:
     stop = [] if info.state == "shutoff" else [f"virsh destroy {info.uuid}"]
     return [*stop, f"virsh undefine --nvram {info.uuid}"]
+
+
+def _lost_disk_findings(host: AgentHost, view: HostView) -> list[AuditFinding]:
+    return [_deleted_disk_finding(host, disk) or _lost_disk_finding(host, disk, view) for disk in lost_disks.find(host)]
+
+
+def _deleted_disk_finding(host: AgentHost, disk: UnusedDisk) -> AuditFinding | None:
+    if not disk.is_of_deleted_server or store.server(host, str(disk.server)) is not None:
+        return None
+    text = f"holds a disk of the deleted server {disk.server}. The host will erase it. {disk.advice}"
+    return AuditFinding("domains", disk.id, text, notice=True)
 
 
 def _lost_disk_finding(host: AgentHost, disk: UnusedDisk, view: HostView) -> AuditFinding:

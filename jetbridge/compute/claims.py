@@ -9,7 +9,7 @@ import logging
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from jetbridge.compute import firmware, ownership, shares, store
+from jetbridge.compute import firmware, lost_disks, ownership, shares, store
 from jetbridge.compute.devices.base import (
     DeviceDriver,
     Fit,
@@ -185,10 +185,13 @@ def remove_guest(host: AgentHost, context: RequestContext | None, claim: Claim) 
     if not in_use and known_guests(host, [server.uuid]):
         ownership.destroy_domain(host, context, server.uuid)
         if claim.keep_disk:
-            firmware.save_to_folder(host, server.uuid)
+            (firmware.try_to_save if server.deleted else firmware.save_to_folder)(host, server.uuid)
         ownership.undefine_domain(host, context, server.uuid)
     if not claim.keep_disk:
         ownership.remove_files(host, context, server)
+        return
+    if server.deleted:
+        lost_disks.note_deletion(host, claim)
         return
     logger.warning(
         "Server %s left a disk on host %s. It stays in %s until the server is deleted",

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import logging
 from dataclasses import dataclass
 
 from jetbridge.compute import guest_warnings
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.host import AgentHost
-from jetbridge.errors import DomainNotFound, HypervisorError
+from jetbridge.errors import DomainNotFound, HypervisorError, JetbridgeError
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.claim import Claim
 from jetbridge.model.firmware import recorded
@@ -15,6 +16,8 @@ from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.virt.guest.definition import folder_of, has_tpm, nvram_of
 from jetbridge.virt.guest.firmware import firmware_of
 from jetbridge.virt.storage import EMPTY_TPM_STATE, TPM_SAVED
+
+logger = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True)
@@ -46,6 +49,14 @@ def save_to_folder(host: AgentHost, server_uuid: str) -> None:
     """
     if (definition := _definition(host, server_uuid)) is not None:
         _save_to_folder(host, definition)
+
+
+def try_to_save(host: AgentHost, server_uuid: str) -> None:
+    """Like ``save_to_folder``, for work that must go on. After a failure, the folder has only the periodic copy."""
+    try:
+        save_to_folder(host, server_uuid)
+    except JetbridgeError as error:
+        logger.warning("Could not save the firmware state of server %s on host %s: %s", server_uuid, host.name, error)
 
 
 def _save_to_folder(host: AgentHost, definition: _Definition) -> None:

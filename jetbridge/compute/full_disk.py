@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Iterable
 
-from jetbridge.compute import store
+from jetbridge.compute import kept_disks, store
 from jetbridge.compute.devices.base import AuditFinding
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import power
@@ -27,6 +27,8 @@ def check_paused_guests(host: AgentHost, *, resume: bool) -> bool:
     """
     try:
         paused = [info.uuid for info in host.connection.domains() if info.io_error]
+        if paused:  # another program may have filled the disk
+            kept_disks.make_room(host, RESUME_BYTES)
         resume = resume and bool(paused) and host.connection.folders.space(None).free >= RESUME_BYTES
     except JetbridgeError as error:
         logger.warning("Could not check host %s for guests that a full disk paused: %s", host.name, error)

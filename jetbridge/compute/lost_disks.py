@@ -61,6 +61,16 @@ def write_server_note(host: AgentHost, claim: Claim) -> None:
         )
 
 
+def note_deletion(host: AgentHost, claim: Claim) -> None:
+    """Mark a kept disk in its note, so that no adoption after a restore brings its server back."""
+    try:
+        if claim.kept_until is not None and (note := trusted_note(host, claim.server)):
+            store_note(host, claim.server, replace(note, kept_until=claim.kept_until.isoformat(timespec="seconds")))
+    except HypervisorError as error:  # a delete must work on a full disk
+        fields = log_fields(None, claim.server.uuid)
+        logger.warning("Could not note the delete of server %s: %s", claim.server.uuid, error, extra=fields)
+
+
 def _with_noted_growth(host: AgentHost, claim: Claim) -> RequestSpec:
     """Return the claim's request. After a restore, only the note may know that the root disk has grown."""
     with host.database.read() as conn:

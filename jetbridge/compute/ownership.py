@@ -15,7 +15,7 @@ from dataclasses import replace
 
 from jetbridge.compute.devices.base import HasPowerHooks, drivers_with
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import restore_holds, servers
+from jetbridge.db import claims, restore_holds, servers
 from jetbridge.errors import DisksMissing, DomainNotFound, HypervisorError
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
@@ -152,6 +152,13 @@ def _is_from_backup(host: AgentHost, server: Server) -> bool:
         return restore_holds.is_from_backup(conn, server.uuid)
 
 
+def _kept_folders(host: AgentHost, server_uuid: str) -> set[str]:
+    """Return the folder that is kept for an undelete, or that an undelete has just taken back."""
+    with host.database.read() as conn:
+        held = claims.of_server(conn, servers.get(conn, server_uuid, deleted_too=True))
+    return {claim.server.folder for claim in held if claim.live or claim.kept_until is not None}
+
+
 def remove_files(host: AgentHost, context: RequestContext | None, server: Server) -> None:
     """Delete the server's folder, even if a crash kept its name from being stored."""
     if owns_folder(host, server):
@@ -160,6 +167,8 @@ def remove_files(host: AgentHost, context: RequestContext | None, server: Server
         names = [f".{server.uuid}"]  # only a half-deleted folder: the others may belong to another claim, or be newer
     else:
         names = [name for name, owner in host.connection.folders.owners().items() if owner == server.uuid]
+        if server.deleted:
+            names = sorted(set(names) - _kept_folders(host, server.uuid))
     for name in names:
         with host.hypervisor_span(context, "delete_guest_files", server.uuid, domain=name):
             host.connection.delete_guest_files(name)

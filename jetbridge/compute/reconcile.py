@@ -14,6 +14,7 @@ from jetbridge.compute import (
     console_logs,
     firmware,
     jobs,
+    kept_disks,
     logins,
     lost_cards,
     mobility,
@@ -28,7 +29,7 @@ from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.holders import orphaned_domains
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import interface, volumes
-from jetbridge.compute.operations.power import differs, info_of, record_state
+from jetbridge.compute.operations.power import StopWaits, differs, info_of, record_state, spare_cards
 from jetbridge.db import hosts
 from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.errors import HypervisorError, JetbridgeError
@@ -51,6 +52,7 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> HostView | None:
             return None
         if starting and _is_idle(host, node):
             return None
+        kept_disks.tidy(host)
         view = store.view(host)
         if released := _remove_released_guests(host, view):
             view = store.view(host)
@@ -107,7 +109,7 @@ def _remove_released_guests(host: AgentHost, view: HostView) -> list[Claim]:
     """Remove the guests of released claims. The drivers then free the devices, as orphans."""
     removed = []
     for claim in view.claims:
-        if claim.live or claim.server.uuid in view.busy or (claim.role is Role.RETAINED and not claim.server.deleted):
+        if claim.live or claim.server.uuid in view.busy or claim.role is Role.RETAINED:
             continue
         with host.locks.try_hold(claim.server.uuid) as free:
             if free:
@@ -117,6 +119,8 @@ def _remove_released_guests(host: AgentHost, view: HostView) -> list[Claim]:
                     host.name,
                     extra=log_fields(None, claim.server.uuid),
                 )
+                if not any(other.live for other in store.local_claims(host, claim.server.uuid)):
+                    spare_cards(host, None, claim.server.uuid, StopWaits())
                 claims.remove_guest(host, None, claim)
                 removed.append(claim)
     return removed

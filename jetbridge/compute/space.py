@@ -6,6 +6,7 @@ import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from jetbridge.compute import kept_disks
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import compute_nodes, host_space
 from jetbridge.errors import HypervisorError, JetbridgeError
@@ -23,8 +24,9 @@ _REPORTED_CHANGE = 0.02
 def require(host: AgentHost, operation: str, needed: int, folder: HostPath | None = None) -> None:
     """Raise ``HypervisorError`` unless ``needed`` bytes fit above the reserve.
 
-    ``folder`` defaults to the guest folders' root.
+    ``folder`` defaults to the guest folders' root. The disks of deleted servers yield first.
     """
+    kept_disks.make_room(host, needed, folder)
     if refusal := _measure(host, folder).refusal(needed):
         raise HypervisorError(operation=operation, host=host.name, reason=refusal)
 

@@ -81,7 +81,7 @@ _OPTIONS = {
     "the signatures of images are not verified": {
         "glance": "verify_glance_signatures=false enable_certificate_validation=false default_trusted_certificate_ids",
     },
-    "a deleted server cannot be brought back with `openstack server restore`": {
+    "a deleted server comes back only with `jetbridge undelete`, and [jetbridge]keep_deleted_seconds": {
         "DEFAULT": "reclaim_instance_interval=0"
     },
     "servers are started, stopped or given up at other times": {

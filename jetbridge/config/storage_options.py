@@ -58,6 +58,14 @@ class StorageOptions:
         minimum=0,
         maximum=2**30,
     )
+    keep_deleted_seconds: int | None = integer(
+        "[jetbridge]keep_deleted_seconds",
+        None,
+        "Seconds for which a deleted server's disk is kept for `jetbridge undelete`, unless its space is needed. 0 "
+        "erases it at once. Unset: a day, but 0 with Keystone.",
+        minimum=0,
+        maximum=365 * 86400,
+    )
     move_on_start: bool = flag(
         "[jetbridge]move_on_start",
         True,

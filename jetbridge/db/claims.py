@@ -6,7 +6,7 @@ The current claim has no request spec or folder of its own: it uses the server's
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -33,6 +33,11 @@ _ALL = (
 _OF_SERVER = _ALL.where(_t.instance_uuid == sa.bindparam("server"))
 _OF_NODE = _ALL.where(_t.compute_node_id == sa.bindparam("node"))
 _i = tables.instances.c
+_OF_DELETED = (
+    _ALL.join(tables.instances, _i.uuid == _t.instance_uuid)
+    .join(tables.compute_nodes, tables.compute_nodes.c.id == _t.compute_node_id)
+    .where(tables.compute_nodes.c.host == sa.bindparam("host"), _t.role == Role.RETAINED.value, _i.deleted != 0)
+)
 _FOLDERS = LookupQuery(
     sa.select(_i.id, _i.uuid, _i.instance_name, _i.folder, _t.folder.label("claim_folder")).join_from(
         claims, tables.instances, _i.uuid == _t.instance_uuid
@@ -54,6 +59,11 @@ def save(conn: Connection, claim: Claim, *, current: Claim | None = None) -> Non
 def delete(conn: Connection, uuid: str) -> bool:
     """Return whether the claim existed."""
     return conn.execute(_DELETE, {"claim": uuid}).rowcount == 1
+
+
+def delete_retained(conn: Connection, uuid: str) -> None:
+    """Like ``delete``, unless an undelete has made the claim current."""
+    conn.execute(_DELETE.where(_t.role == Role.RETAINED.value), {"claim": uuid})
 
 
 def switch(conn: Connection, leaving: Claim | None, entering: Claim | None) -> None:
@@ -102,7 +112,15 @@ def current(conn: Connection, server: Server) -> Claim | None:
 
 def of_node(conn: Connection, compute_node_id: int) -> tuple[Claim, ...]:
     """Return the host's claims, including those of deleted servers."""
-    rows = conn.execute(_OF_NODE, {"node": compute_node_id}).all()
+    return _with_servers(conn, conn.execute(_OF_NODE, {"node": compute_node_id}).all())
+
+
+def of_deleted_servers(conn: Connection, host: str) -> tuple[Claim, ...]:
+    """Return the claims that have only the disk of a deleted server on this host."""
+    return _with_servers(conn, conn.execute(_OF_DELETED, {"host": host}).all())
+
+
+def _with_servers(conn: Connection, rows: Sequence[sa.Row[Any]]) -> tuple[Claim, ...]:
     if not rows:
         return ()
     wanted = ServerFilter(uuids=frozenset(row.instance_uuid for row in rows), deleted=None)
@@ -172,5 +190,6 @@ def _claim(row: sa.Row[Any], server: Server) -> Claim:
         row.compute_node_id,
         spec,
         topology,
-        row.keep_disk and not server.deleted,
+        row.keep_disk and (row.kept_until is not None or not server.deleted),
+        row.kept_until,
     )

@@ -87,17 +87,29 @@ def purge(
     return result
 
 
+def forget_server(conn: Connection, uuid: str) -> bool:
+    """Delete all of a deleted server's rows, so that it can be recorded anew. Return False if its cleanup goes on."""
+    if _in_cleanup(conn, [uuid], ignored=(tables.restored_servers, tables.adoption_goals)):
+        return False
+    _delete_rows(conn, [uuid], [uuid], dry_run=False)
+    return True
+
+
 def _purge(batch: Sequence[str], conn: Connection, *, dry_run: bool) -> tuple[int, Counter[str]]:
     uuids = sorted(set(batch) - _in_cleanup(conn, batch))
     never_ran = list(conn.execute(sa.select(_i.uuid).where(_i.uuid.in_(uuids), _i.launched_at.is_(None))).scalars())
+    return len(uuids), _delete_rows(conn, uuids, never_ran, dry_run=dry_run)
+
+
+def _delete_rows(conn: Connection, uuids: Sequence[str], entirely: Sequence[str], *, dry_run: bool) -> Counter[str]:
     actions = sa.select(instance_actions.c.id).where(instance_actions.c.instance_uuid.in_(uuids))
     rows: Counter[str] = Counter()
     for table, condition in (
         (instance_actions_events, instance_actions_events.c.action_id.in_(actions)),
         *((table, table.c.instance_uuid.in_(uuids)) for table in _PURGED_TABLES),
         (tables.notices, tables.notices.c.subject.in_(uuids)),
-        (instance_extra, instance_extra.c.instance_uuid.in_(never_ran)),
-        (instances, _i.uuid.in_(never_ran)),
+        (instance_extra, instance_extra.c.instance_uuid.in_(entirely)),
+        (instances, _i.uuid.in_(entirely)),
     ):
         if dry_run:
             rows[table.name] = conn.execute(sa.select(sa.func.count()).where(condition)).scalar_one()
@@ -106,10 +118,10 @@ def _purge(batch: Sequence[str], conn: Connection, *, dry_run: bool) -> tuple[in
     if not dry_run:
         remaining_extra = instance_extra.update().where(instance_extra.c.instance_uuid.in_(uuids))
         conn.execute(remaining_extra.values(pci_requests=None, numa_topology=None, keypair=None))
-    return len(uuids), rows
+    return rows
 
 
-def _in_cleanup(conn: Connection, uuids: Sequence[str]) -> set[str]:
+def _in_cleanup(conn: Connection, uuids: Sequence[str], ignored: Sequence[sa.Table] = ()) -> set[str]:
     """Return the servers that a claim, device, port, image or operation still names.
 
     A host that was down deletes a guest only if it finds the deleted server's row. Every table with an
@@ -118,7 +130,7 @@ def _in_cleanup(conn: Connection, uuids: Sequence[str]) -> set[str]:
     holders = (
         each
         for each in metadata.tables.values()
-        if "instance_uuid" in each.c and each not in (*_PURGED_TABLES, *_KEPT_TABLES)
+        if "instance_uuid" in each.c and each not in (*_PURGED_TABLES, *_KEPT_TABLES, *ignored)
     )
     queries = [sa.select(each.c.instance_uuid).where(each.c.instance_uuid.in_(uuids)) for each in holders]
     queries += [

@@ -10,7 +10,15 @@ import sqlalchemy as sa
 from jetbridge.db import lost_disks, services
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.connection import Connection
-from jetbridge.db.tables import adoption_goals, compute_nodes, instances, restored_servers, unreported_hosts
+from jetbridge.db.tables import (
+    adoption_goals,
+    claims,
+    compute_nodes,
+    instances,
+    restored_servers,
+    restores,
+    unreported_hosts,
+)
 from jetbridge.model.disk import UnusedDisk
 from jetbridge.model.restore_hold import Evidence, GuestReport, Hold, hold_of
 from jetbridge.model.server import Server
@@ -31,7 +39,9 @@ def begin(conn: Connection) -> None:
     conn.execute(unreported_hosts.delete())
     conn.execute(unreported_hosts.insert().from_select(["compute_node_id"], sa.select(_n.id).where(_n.deleted == 0)))
     conn.execute(restored_servers.delete())
-    rows = sa.select(_i.uuid, sa.literal(GuestReport.UNCHANGED.value), sa.false()).where(_i.deleted == 0)
+    may_be_undeleted = _i.uuid.in_(sa.select(claims.c.instance_uuid).where(claims.c.kept_until.is_not(None)))
+    rows = sa.select(_i.uuid, sa.literal(GuestReport.UNCHANGED.value), sa.false())
+    rows = rows.where(sa.or_(_i.deleted == 0, may_be_undeleted))
     conn.execute(restored_servers.insert().from_select(["instance_uuid", "guest", "has_shelved_image"], rows))
 
 
@@ -65,6 +75,13 @@ def _holds(
 def is_from_backup(conn: Connection, server_uuid: str) -> bool:
     """Return whether the server, deleted or not, may have a newer disk than its record names."""
     return conn.execute(_OF_SERVER, {"uuid": server_uuid}).first() is not None
+
+
+def deleted_in_backup(conn: Connection, server_uuids: Collection[str]) -> frozenset[str]:
+    """Return those of the servers that the restored backup has as deleted, but that may have been undeleted since."""
+    last_restore = sa.select(sa.func.max(restores.c.created_at)).scalar_subquery()
+    query = sa.select(_i.uuid).where(_t.instance_uuid == _i.uuid, _i.deleted != 0, _i.deleted_at < last_restore)
+    return frozenset(conn.scalars(query)).intersection(server_uuids)
 
 
 def awaited_hosts(conn: Connection) -> list[str]:

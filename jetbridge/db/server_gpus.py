@@ -55,6 +55,14 @@ class Held:
     lost: list[str] = field(default_factory=list)
 
 
+def has_vendor(conn: Connection, server_uuid: str, vendor_id: str) -> bool:
+    """Return whether any claim of the server has a PCI device or an accelerator of this vendor."""
+    device = sa.exists().where(_d.instance_uuid == server_uuid, _d.deleted == 0, _d.vendor_id == vendor_id)
+    is_bound = _r.instance_uuid == server_uuid, _h.arq_uuid == _r.arq_uuid, _a.id == _h.accelerator_id
+    accelerator = sa.exists().where(*is_bound, _a.vendor_id == vendor_id)
+    return bool(conn.scalar(sa.select(sa.or_(device, accelerator))))
+
+
 def of_servers(conn: Connection, server_uuids: Collection[str]) -> dict[str, Held]:
     """The devices of an external Cyborg are unknown here."""
     uuids = list(server_uuids)

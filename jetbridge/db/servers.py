@@ -42,6 +42,7 @@ from jetbridge.errors import ServerNotFound
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.claim import Role
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.kept_disk import Remains
 from jetbridge.model.login_offer import LoginOffer
 from jetbridge.model.recipe_report import RecipeReport
 from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, TaskState, VmState
@@ -258,7 +259,7 @@ def update(conn: Connection, uuid: str, *, now: datetime | None = None, **change
 def transition(
     conn: Connection, uuid: str, event: Transition, *, now: datetime | None = None, **changes: Unpack[Changes]
 ) -> bool:
-    """Change a server's states, together with other fields. No other function does.
+    """Change a server's states, together with other fields. Only ``revive`` does so too.
 
     Return False, and change nothing, if the server is deleted or the event does not apply to its state.
     """
@@ -306,6 +307,7 @@ def soft_delete(
 ) -> bool:
     """Mark a server as deleted, release its claims, drop its tags, NICs and job, and finish its open actions.
 
+    A claim that ``kept_disks.mark`` has marked keeps its disk.
     Lock the host first, because its usage changes. ``nics=False`` and ``job=False`` each save a statement for a server
     without them. Return False if the server was missing or already deleted.
     """
@@ -320,6 +322,17 @@ def soft_delete(
         jobs.erase_texts(conn, uuid)
     actions.finish_all(conn, uuid, now=at)
     return deleted.rowcount == 1
+
+
+def revive(conn: Connection, uuid: str, name: str, remains: Remains) -> None:
+    """Undo ``soft_delete`` for a server whose guest is gone. The caller restores its claim and its NICs."""
+    offer = remains.login_offer
+    alive = {"deleted": 0, "deleted_at": None, "terminated_at": None, "updated_at": utcnow()}
+    stopped = {"vm_state": VmState.STOPPED.value, "paused_on_full_disk": False}
+    without_turn = dict.fromkeys(("asker_id", "preempted_at", "stated_seconds", "recipe_report", "detached_volumes"))
+    own = {"display_name": name, "login_offer": offer and canonical(offer.to_json())}
+    conn.execute(instances.update().where(_t.uuid == uuid).values(**alive, **stopped, **without_turn, **own))
+    server_labels.replace_tags(conn, uuid, remains.tags)
 
 
 def pci_requests(conn: Connection, uuid: str) -> tuple[PciRequest, ...]:
@@ -429,7 +442,8 @@ _AT: sa.BindParameter[datetime] = sa.bindparam("at", type_=sa.DateTime())
 _RELEASE_CLAIMS = (
     claims.update()
     .where(claims.c.instance_uuid == sa.bindparam("of"))
-    .values(role=Role.RELEASED.value, keep_disk=False)
+    .where(sa.or_(claims.c.role != Role.RETAINED.value, claims.c.kept_until.is_(None)))
+    .values(role=Role.RELEASED.value, keep_disk=claims.c.kept_until.is_not(None))
 )
 _SOFT_DELETE = (
     instances.update()

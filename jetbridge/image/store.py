@@ -24,7 +24,7 @@ from typing import Any
 
 from jetbridge import limits
 from jetbridge.config.settings import Settings
-from jetbridge.db import image_users
+from jetbridge.db import image_users, kept_disks
 from jetbridge.db import images as rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -73,6 +73,7 @@ class ImageDirectory:
         min_free_mb: int | None = None,
         clock: Callable[[], datetime] = utcnow,
         settings: Settings = Settings(),
+        make_room: Callable[[Space, int], None] = lambda space, size: None,
     ) -> None:
         self.database = database
         self.folder = folder
@@ -80,6 +81,7 @@ class ImageDirectory:
         self.min_free_mb = min_free_mb
         self.clock = clock
         self._settings = settings
+        self._make_room = make_room
         self._format_of_file = lru_cache(maxsize=1024)(self._read_format)
         self._loaders_of_file = lru_cache(maxsize=1024)(self._read_loaders)
         folder.mkdir(parents=True, exist_ok=True)
@@ -125,6 +127,11 @@ class ImageDirectory:
 
     def space(self) -> Space:
         return measure(self.folder, self.min_free_mb)
+
+    def refusal(self, size: int) -> str | None:
+        """Say why a file does not fit, although the disks of deleted servers have yielded. Or return None."""
+        self._make_room(self.space(), size)
+        return self.space().refusal(size)
 
     def unrecorded_files(self) -> Sequence[Path]:
         """Return the image files that have no database record, as after a restore."""
@@ -183,6 +190,7 @@ class ImageDirectory:
 
         def forget(conn: Connection) -> None:
             image = rows.get(conn, image_id, lock=True)
+            kept_disks.end_for_image(conn, image_id)  # first, so that the check sees a concurrent undelete
             image_use.check_delete(image_id, image_users.find(conn, image_id), project)
             if image.protected:
                 raise Conflict(f"Image {image_id} is protected: unset that first (openstack image set --unprotected)")
@@ -199,7 +207,10 @@ class ImageDirectory:
 
         def forget(conn: Connection) -> bool:
             image = rows.get(conn, image_id, lock=True)
-            if any(user.use in (Use.BASE, Use.LOST_BASE, Use.RESCUE) for user in image_users.find(conn, image_id)):
+            is_base = any(
+                user.use in (Use.BASE, Use.LOST_BASE, Use.RESCUE) for user in image_users.find(conn, image_id)
+            )
+            if is_base or kept_disks.based_on(conn, image_id):
                 rows.update(conn, replace(image, protected=False))
                 return False
             rows.delete(conn, image_id)
@@ -266,6 +277,8 @@ class ImageDirectory:
         max_bytes = None if disk_owners else self.max_bytes
         _check_size(expected_bytes or 0, max_bytes)
         require_space(allowance, expected_bytes or 0)
+        if expected_bytes and image_id != TINY_ID:  # guests may need the space even if the image fits
+            self._make_room(self.space(), expected_bytes)
         self._require_space(image_id, expected_bytes or 0)
 
         def reserve(image: Image) -> Image:
@@ -291,7 +304,7 @@ class ImageDirectory:
 
     def _require_space(self, image_id: str, size: int) -> None:
         # The built-in image is exempt, because the service must start on a nearly full disk.
-        if image_id != TINY_ID and (refusal := self.space().refusal(size)):
+        if image_id != TINY_ID and self.space().refusal(size) and (refusal := self.refusal(size)):
             raise TooLarge(f"Image {image_id} does not fit: {refusal}.")
 
     # --- start ---

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import enum
 from dataclasses import dataclass, replace
+from datetime import datetime
 
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
@@ -16,7 +17,7 @@ class Role(enum.StrEnum):
     INCOMING = "incoming"  # the destination of a move
     OUTGOING = "outgoing"  # the source of a move, kept for a revert
     RELEASED = "released"  # the host must remove the guest and free the devices
-    RETAINED = "retained"  # only the disk remains, until the server is deleted
+    RETAINED = "retained"  # only the disk remains: until the server is deleted, or for an undelete
 
 
 LIVE_ROLES = (Role.CURRENT, Role.INCOMING, Role.OUTGOING)
@@ -29,6 +30,7 @@ class Claim:
 
     ``server`` has this claim's flavor and guest folder, which differ from the server's own during a move.
     ``topology`` is the NUMA topology as fitted to the host. ``keep_disk`` retains the disk when the claim is released.
+    ``kept_until`` is set by a delete that can be taken back. Only ``db/kept_disks.py`` stores it.
     """
 
     uuid: str
@@ -39,6 +41,7 @@ class Claim:
     spec: RequestSpec
     topology: GuestTopology | None = None
     keep_disk: bool = False
+    kept_until: datetime | None = None
 
     @property
     def live(self) -> bool:

@@ -44,6 +44,7 @@ class ServerNote:
     nics: tuple[NicNote, ...] = ()
     groups: tuple[GroupNote, ...] = ()  # those of its NICs, and those that their rules name
     hardware_version: int = ORIGINAL
+    kept_until: str | None = None  # set once the server is deleted
 
 
 @dataclass(frozen=True)
@@ -100,6 +101,11 @@ class UnusedDisk:
     @property
     def verified(self) -> bool:
         return self.signed or not self.joined
+
+    @property
+    def is_of_deleted_server(self) -> bool:
+        """Whether its server was deleted after the backup of a restored database. Its host then erases it by itself."""
+        return self.verified and self.guest is None and self.note is not None and self.note.kept_until is not None
 
     @property
     def volume_id(self) -> str:

@@ -114,7 +114,7 @@ def latest(
     ``intact_volumes`` still have their file on the host that the database names.
     """
     rivals = defaultdict(list)
-    for disk in disks:
+    for disk in _of_living_servers(disks, servers):
         if disk.kind not in (DiskKind.RETAINED, DiskKind.VOLUME_COPY) and disk.id not in intact_volumes:
             rivals[disk.server or disk.id].append(disk)
     chosen = []
@@ -123,6 +123,10 @@ def latest(
         if not more and key not in deleted and (disk.server is None or _is_newer(disk, servers.get(key), down_hosts)):
             chosen.append(disk)
     return chosen
+
+
+def _of_living_servers(disks: Sequence[UnusedDisk], servers: Mapping[str, Server]) -> list[UnusedDisk]:
+    return [disk for disk in disks if disk.server in servers or not disk.is_of_deleted_server]
 
 
 def _is_newer(disk: UnusedDisk, server: Server | None, down_hosts: Collection[str]) -> bool:

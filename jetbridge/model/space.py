@@ -17,6 +17,7 @@ class Space:
     total: int
     free: int
     reserve: int
+    simulated: bool = False  # its guests' disks are small files, whatever their flavors say
 
     @property
     def is_low(self) -> bool:

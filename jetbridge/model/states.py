@@ -43,6 +43,7 @@ _BUILD_TASKS = (None, TaskState.SCHEDULING, TaskState.SPAWNING)
 # Actions.
 CREATE = Transition("create", (VmState.BUILDING,), TaskState.SCHEDULING, _BUILD_TASKS)
 DELETE = Transition("delete", _ANY_STATE, TaskState.DELETING, _ANY_TASK)
+UNDELETE = Transition("undelete", (VmState.STOPPED,), TaskState.REBUILDING)
 ATTACH = Transition("attach_interface", _ACTIVE_OR_STOPPED, None)
 DETACH = Transition("detach_interface", _ACTIVE_OR_STOPPED, None)
 ATTACH_VOLUME = Transition("attach_volume", (*_ACTIVE_OR_STOPPED, VmState.PAUSED, VmState.SHELVED_OFFLOADED), None)

@@ -13,6 +13,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.errors import Invalid, NetworkServiceFailed, NotFound, NotSupported, PortBindingFailed, PortInUse
 from jetbridge.model.context import RequestContext
 from jetbridge.model.network import DEVICE_OWNER, Binding, Network, NewPort, Port, Subnet
+from jetbridge.model.security_group import NO_GROUP
 from jetbridge.network.neutron_client import NeutronClient, retried, status_of
 from jetbridge.pci.port import VnicType, without_binding
 from jetbridge.pci.request import NumaPolicy
@@ -107,7 +108,7 @@ class NeutronPorts:
         if new.fixed_ips:
             fields["fixed_ips"] = [{"ip_address": address} for address in new.fixed_ips]
         if new.security_groups:
-            fields["security_groups"] = new.security_groups
+            fields["security_groups"] = [group for group in new.security_groups if group != NO_GROUP]
         with _as_binding_failure(f"a new one on network {new.network_id}", binding.host):
             return _port(self._client.request("POST", "ports", json={"port": fields})["port"])
 
@@ -159,6 +160,10 @@ class NeutronPorts:
         return {
             server: [group for group in groups if group["id"] in ids] for server, ids in group_ids_by_server.items()
         }
+
+    def groups_by_port(self, server_uuid: str) -> Mapping[str, Sequence[str]]:
+        ports = self._client.list("ports", device_id=server_uuid)
+        return {port["id"]: port.get("security_groups") or () for port in ports}
 
     @retried
     def set_security_group(self, server_uuid: str, group: str, *, member: bool) -> bool:

@@ -205,6 +205,7 @@ JETBRIDGE: Mapping[str, str] = {
     "jetbridge:servers:job:show": f"project_id:%(project_id)s and ({READER})",
     "jetbridge:servers:release": MEMBER,
     "jetbridge:servers:give": f"{ADMIN} or (user_id:%(user_id)s and {MEMBER})",
+    "jetbridge:servers:undelete": DESTROYER,
     "jetbridge:users:reassign": ADMIN,
     "jetbridge:servers:rekey": MEMBER,
     "jetbridge:servers:time_limit": ADMIN,

@@ -36,3 +36,12 @@ def admit(conn: Connection, context: RequestContext, project_id: str, added_gb: 
         )
     if limit not in (None, UNLIMITED):
         require([Allowance(DISK_GROWTH, limit, used_gb(conn, project_id))], {DISK_GROWTH: added_gb})
+
+
+def admit_again(conn: Connection, project_id: str, grown_gb: int) -> None:
+    """Like ``admit``, for the grown disk of a server that is undeleted. Its growth was allowed once."""
+    if grown_gb > 0:
+        quotas.lock(conn, project_id)
+        limit = Quotas().limits_for(conn, project_id).get(DISK_GROWTH)
+        if limit not in (None, UNLIMITED):
+            require([Allowance(DISK_GROWTH, limit, used_gb(conn, project_id))], {DISK_GROWTH: grown_gb})

@@ -80,6 +80,11 @@ class DiscardDisk(OneServer):
     force: bool
 
 
+class MakeRoom(TypedDict):
+    size: int
+    folder: str
+
+
 class OneVolume(TypedDict):
     volume_id: str
 
@@ -310,6 +315,9 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "find_changes": Method(Empty, replies.GuestChanges),
         "tidy_volumes": Method(Empty),
         "discard_disk": Method(DiscardDisk),
+        "tidy_kept_disks": Method(Empty),
+        "make_room": Method(MakeRoom),
+        "may_keep_disk": Method(OneServer, replies.MayKeep),
         "recover_volume": Method(RecoverVolume),
         "update_resources": Method(Empty),
         "scan": Method(Empty, replies.Scan),

@@ -260,6 +260,10 @@ class Recording(TypedDict):
     files: dict[str, str]
 
 
+class MayKeep(TypedDict):
+    has_room: bool
+
+
 class Uptime(TypedDict):
     uptime: str | None
 

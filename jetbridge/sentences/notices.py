@@ -16,6 +16,7 @@ DEEDS = {
     "unshelve": "started the server",
     "migrate": "moved the server to another host",
     "evacuate": "moved the server off its failed host",
+    "undelete": "brought the deleted server back",
     "rebuild": "replaced the server's root disk with an image",
     "recoverDisk": "replaced the server's disk with a recovered one",
     "rescue": "started a rescue system on the server",

@@ -58,6 +58,7 @@ from jetbridge.rpc.bus import Bus
 from jetbridge.rpc.checked import CheckedBus
 from jetbridge.rpc.inprocess import GRACE_SECONDS
 from jetbridge.scheduler.queue.service import REVIEW_INTERVAL, QueueService
+from jetbridge.service import kept_space
 from jetbridge.service.accelerators import LoopbackServer, embedded_service, external_client
 from jetbridge.service.agents import AgentResources, Agents, image_store, local_agent
 from jetbridge.service.conductor_tasks import DEADLINE_CHECK_SECONDS, ConductorTasks
@@ -221,6 +222,7 @@ class Process:
             self.settings.image_dir or self.state.path / "images",
             settings=self.settings,
             min_free_mb=self.settings.min_free_disk_mb,
+            make_room=lambda space, size: kept_space.make_room(self.database, lambda: self.bus, space, size),
         )
         if self.state.restored.exists():
             self.database.write(record_restore)

@@ -29,7 +29,7 @@ from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.model.time_limit import has_limit
 from jetbridge.steps import card_errors, idle_servers, lost_cards, stop_warnings
 
-_FINAL = (Kind.DELETED, Kind.VOLUME_DELETED, Kind.RESERVATION_CANCELLED, Kind.QUOTA_CHANGED, Kind.RULES_CHANGED)
+_FINAL = (Kind.VOLUME_DELETED, Kind.RESERVATION_CANCELLED, Kind.QUOTA_CHANGED, Kind.RULES_CHANGED)
 _OF_ONE_TURN = (Kind.STARTED, Kind.WAIT_FAILED)
 """The next request to start the server outdates these."""
 
@@ -50,6 +50,7 @@ def still_true(conn: Connection, found: Sequence[Notice], now: datetime) -> list
     holding += [
         each for each in found if each.kind in _FINAL or (each.kind is Kind.VOLUME_CHANGED and _has_size(conn, each))
     ]
+    holding += _still_deleted(conn, found)
     holding += [each for each in found if each.project_id is None and _fault_lasts(conn, each)]
     ids = {each.id for each in holding}
     return [each for each in found if each.id in ids]
@@ -70,6 +71,12 @@ def current(conn: Connection, newest_first: Sequence[Notice], user_id: str, now:
     requested = notices.last_requests(conn, [uuid for _, uuid in events], user_id)
     outdated = {each.id for each, uuid in events if requested.get(uuid, datetime.min) > each.created_at}
     return _without_replaced_cards(conn, [each for each in shown if each.id not in outdated])
+
+
+def _still_deleted(conn: Connection, told: Sequence[Notice]) -> list[Notice]:
+    deletions = [notice for notice in told if notice.kind is Kind.DELETED]
+    undeleted = servers.get_unlocked(conn, [notice.subject for notice in deletions])
+    return [notice for notice in deletions if notice.subject not in undeleted]
 
 
 def _without_replaced_cards(conn: Connection, found: Sequence[Notice]) -> list[Notice]:

@@ -18,7 +18,8 @@ from tests.system import drives
 from tests.system.block_storage import BlockStorage
 from tests.system.child import CleanStop, KillableCloud, KillPoint
 from tests.system.firmware import add_image, boot, change_firmware, firmware
-from tests.system.moves import Guest, check_agreement, flavor, force_down, post, snapshot_of
+from tests.system.guest_state import TPM, tpm_file
+from tests.system.moves import Guest, check_agreement, flavor, force_down, post, remove, snapshot_of
 from tests.system.volumes import GPU, Volume, check_attachments, check_no_copies, hosts
 
 KILLED, STOPPED, CONTROLLER_STOPPED = "killed", "stopped", "controller_stopped"
@@ -61,13 +62,30 @@ def build(cloud, interrupted):
     assert_runs(guest)
 
 
-@case("delete", "stop")
+@case("delete", "stop", "undefine", "files")
 def delete(cloud, interrupted):
-    guest = Guest.boot(cloud, GPU)
+    guest = Guest.boot(cloud, GPU | TPM)
+    tpm = tpm_file(guest).read_text()
     with interrupted():
         cloud.delete(guest.id)
     cloud.wait_gone(guest.id)
     assert (cloud.domains("h1"), set(cloud.statuses())) == ({}, {"available"})
+    cloud.undelete(guest.id).raise_for_status()
+    guest.do("os-start")
+    assert_runs(guest)
+    assert tpm_file(guest).read_text() == tpm
+
+
+@case("undelete", "define-again", "update-allocation")
+def undelete(cloud, interrupted):
+    guest = Guest.boot(cloud, GPU | TPM)
+    tpm = tpm_file(guest).read_text()
+    remove(guest)
+    with interrupted():
+        cloud.undelete(guest.id)
+    guest.do("os-start")
+    assert_runs(guest)
+    assert tpm_file(guest).read_text() == tpm
 
 
 def power_case(kind, step, action, argument=None, *, after=None, specs=GPU, status="ACTIVE"):

@@ -230,6 +230,19 @@ class Cloud:
         response = self.client.delete(f"/servers/{server_id}")
         assert response.status_code == 204, response.text
 
+    def undelete(self, server_id: str, **body: str) -> httpx.Response:
+        return self.client.post(f"{self.url}/jetbridge/v1/deleted-servers/{server_id}/undelete", json=body)
+
+    def deleted_servers(self) -> list[str]:
+        """Return the IDs of the servers that can be undeleted, the latest first."""
+        return [each["id"] for each in self._ok(self.client.get(f"{self.url}/jetbridge/v1/deleted-servers"))["servers"]]
+
+    def erase_deleted(self) -> None:
+        """Erase the disks that are kept of deleted servers."""
+        kept = "SELECT uuid FROM instances WHERE deleted != 0 AND uuid IN (SELECT instance_uuid FROM claims WHERE kept_until IS NOT NULL)"
+        for (server_id,) in self.sql(kept):
+            self.client.post(f"/servers/{server_id}/action", json={"forceDelete": None})
+
     def wait_gone(self, server_id: str) -> None:
         self.until(
             lambda: self.client.get(f"/servers/{server_id}").status_code == 404,

@@ -3,6 +3,7 @@
 - Always: a device has at most one owner. A physical function and its virtual functions are never both assigned.
 - At rest: every request has ended. The database, Placement and the hypervisors agree. Other systems' guests are
   unchanged.
+- A deleted server keeps at most one disk, and nothing else.
 - In the hypervisors' journals: no guest gets a device that another guest holds. With a cleaner, no guest gets hardware
   that another has used, until the cleaner has succeeded on it.
 - With ``markers.py``: the data of a server that nobody deleted or rebuilt is on its disk.
@@ -174,6 +175,7 @@ def check_at_rest(cloud: Cloud, *, queue: bool = False) -> None:
     resized = {row["uuid"] for row in tables.servers if row["vm_state"] == "resized"}
     assert {uuid for uuid, _ in outgoing} - waiting == resized
     assert [row for row in tables.claims if row["role"] in ("incoming", "released")] == []
+    _check_kept_disks(tables)
     addresses: dict[str, list[str]] = {}
     for row in tables.devices:
         if row["claim_uuid"] in current:
@@ -215,6 +217,17 @@ def check_at_rest(cloud: Cloud, *, queue: bool = False) -> None:
     assert not missing, f"ACTIVE without a domain: {missing}"
 
 
+def _kept_claims(tables: Tables) -> list[Row]:
+    living = {row["uuid"] for row in tables.servers}
+    return [row for row in tables.claims if row["kept_until"] and row["instance_uuid"] not in living]
+
+
+def _check_kept_disks(tables: Tables) -> None:
+    kept = _kept_claims(tables)
+    assert len({row["instance_uuid"] for row in kept}) == len(kept), kept
+    assert [row for row in kept if row["role"] != "retained" or not row["folder"]] == []
+
+
 def _has_no_domain(server: Row) -> bool:
     """This happens if a rollback cannot reclaim the server's devices. The next start defines the domain."""
     return server["folder"] is None and server["power_state"] == PowerState.NOSTATE
@@ -225,7 +238,11 @@ def _default_folder(server: Row) -> str:
 
 
 def usage_snapshot(cloud: Cloud) -> dict[str, Any]:
-    """Return a snapshot of the devices, the server count per host, and the hypervisors' domains and files."""
+    """Return a snapshot of the devices, the server count per host, and the hypervisors' domains and files.
+
+    The kept disks of deleted servers do not count.
+    """
+    kept = {row["folder"] for row in _kept_claims(tables_of(cloud))}
     return {
         "devices": cloud.devices(),
         "usage": cloud.sql(
@@ -233,7 +250,7 @@ def usage_snapshot(cloud: Cloud) -> dict[str, Any]:
             " GROUP BY n.host ORDER BY n.host"
         ),
         "domains": {path.name: cloud.domains(path.name) for path in sorted((cloud.state / "sim").glob("*"))},
-        "files": sorted(str(path) for path in (cloud.state / "sim").glob("*/guests/*")),
+        "files": sorted(str(path) for path in (cloud.state / "sim").glob("*/guests/*") if path.name not in kept),
     }
 
 

@@ -116,13 +116,13 @@ def check_audit(cloud):
 
 
 def delete_all(cloud):
-    """Delete every server, and check that nothing of them is left."""
+    """Delete every server, then erase the kept disks, and check that nothing of them is left."""
     for (uuid,) in cloud.sql("SELECT uuid FROM instances WHERE deleted = 0"):
         cloud.client.delete(f"/servers/{uuid}")
     leftovers = (
         "instances WHERE deleted = 0",
         "builds WHERE state NOT IN ('done', 'failed')",
-        "claims",
+        "claims WHERE role != 'retained' OR kept_until IS NULL",
         "accelerator_requests",
         "virtual_interfaces",
         "ports WHERE device_id != ''",
@@ -132,6 +132,8 @@ def delete_all(cloud):
     )
     for rows in leftovers:
         cloud.until(lambda rows=rows: not cloud.sql(f"SELECT id FROM {rows}"), f"there are no {rows}")
+    cloud.erase_deleted()
+    cloud.until(lambda: not cloud.sql("SELECT id FROM claims"), "the kept disks are erased")
     check_agreement(cloud)
 
 

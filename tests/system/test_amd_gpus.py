@@ -5,7 +5,7 @@ import pytest
 from jetbridge.virt.guest import parse_domain
 from tests.system.cloud import running
 from tests.system.large_gpus import cards, create, doctor, large_gpus, machine, set_version, wants, warnings
-from tests.system.moves import delete_all
+from tests.system.moves import delete_all, remove
 
 SWITCH = "0000:0e:00.0"
 AUDIO = {"address": "0000:10:00.1", "vendor_id": "1002", "product_id": "ab30", "class": "0x040300", "switch": SWITCH}
@@ -55,3 +55,12 @@ def test_a_new_guest_has_atomics_and_an_older_one_after_its_upgrade(cloud, alias
     guest.do("os-start")
     assert has_atomics(guest)
     assert warnings(guest) == {}
+
+
+@pytest.mark.parametrize(("alias", "is_asked"), [("radeon:1", True), ("nic:1", False)])
+def test_a_delete_shuts_a_guest_with_an_amd_card_down_first(cloud, alias, is_asked):
+    guest = create(cloud, wants(alias))
+    cloud.events.clear()
+    remove(guest)
+    calls = [event.what for event in cloud.events if event.what in ("shutdown_domain", "destroy_domain")]
+    assert (calls[0] == "shutdown_domain") == is_asked

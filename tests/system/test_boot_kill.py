@@ -91,7 +91,7 @@ def test_a_killed_delete_completes_after_a_restart(cloud: KillableCloud, step: s
     assert cloud.domains("h1") == {}
 
 
-def test_a_host_removes_the_files_of_a_killed_delete_that_the_conductor_finished(cloud: KillableCloud) -> None:
+def test_a_host_finds_the_files_of_a_killed_delete_that_the_conductor_finished(cloud: KillableCloud) -> None:
     """The domain and the server are already gone, so only the files remain to be found."""
     with killed_at(cloud, KillPoint("undefine", Moment.CHANGED)):
         server_id = cloud.boot(cloud.flavor("g", GPU))
@@ -108,6 +108,8 @@ def test_a_host_removes_the_files_of_a_killed_delete_that_the_conductor_finished
     cloud.wait_gone(server_id)
     cloud.update_resources("h1")
     check_at_rest(cloud)
+    assert (cloud.deleted_servers(), folder.exists()) == ([server_id], True)
+    cloud.erase_deleted()
     assert not folder.exists()
     assert cloud.statuses() == ["available", "available"]
 

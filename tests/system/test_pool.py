@@ -232,6 +232,8 @@ def test_a_delete_during_the_move_leaves_nothing_on_either_host(cloud, action, s
     assert (
         cloud.sql("SELECT id FROM virtual_interfaces") == cloud.sql("SELECT id FROM ports WHERE device_id != ''") == []
     )
+    cloud.until(lambda: len(folders(guest)) == 1, "one folder is kept")
+    cloud.erase_deleted()
     cloud.until(lambda: not folders(guest), "both folders are deleted")
 
 

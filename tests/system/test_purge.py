@@ -25,6 +25,7 @@ def delete_and_wait(cloud, server):
     cloud.wait(server, "ACTIVE", "ERROR")
     cloud.delete(server)
     cloud.wait_gone(server)
+    cloud.erase_deleted()
     cloud.until(lambda: not cloud.sql("SELECT 1 FROM claims WHERE instance_uuid = :id", id=server), "the cleanup")
     return server
 
@@ -36,7 +37,9 @@ def test_a_backup_has_no_user_data_or_password_of_a_deleted_server(cloud, tmp_pa
     rebuild = {"imageRef": cloud.image(), "user_data": second, "adminPass": "second-password"}
     cloud.act(server, "rebuild", rebuild)
     assert cloud.wait(server, "ACTIVE")["OS-EXT-SRV-ATTR:user_data"] == second
-    delete_and_wait(cloud, server)
+    cloud.delete(server)
+    cloud.wait_gone(server)
+    assert cloud.deleted_servers() == [server]
     snapshot(cloud.state / "jetbridge.sqlite3", tmp_path / "copy")
     stored = (tmp_path / "copy").read_bytes()
     assert [text for text in (first[:40], second[:40], "-password") if text.encode() in stored] == []

@@ -6,8 +6,9 @@ from jetbridge.cli.main import run
 from jetbridge.service.host_process import link_state
 from tests.kill.joined import cut
 from tests.system.block_storage import BlockStorage
+from tests.system.guest_state import tpm_file
 from tests.system.jobs import Jobs
-from tests.system.moves import Guest, check_agreement, delete_all
+from tests.system.moves import Guest, check_agreement, delete_all, remove
 from tests.system.released_agents import PREVIOUS_RELEASE, mixed_cloud, released_agent, unpack, wait_for_session
 from tests.system.transfers import archive_of, condition_of, lose_files, restore_in_place
 from tests.system.volumes import GPU, Volume
@@ -48,6 +49,17 @@ def test_it_boots_moves_backs_up_stops_and_deletes_a_server_with_a_volume(cloud)
     BlockStorage(cloud).delete(volume.id)
     delete_all(cloud)
     assert domain_states(cloud, "old") == []
+
+
+def test_a_delete_on_it_can_be_taken_back(cloud):
+    guest = Guest.boot(cloud, GPU | {"hw:tpm_version": "2.0"}, on="old")
+    tpm = tpm_file(guest).read_text()
+    assert cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{guest.id}/deletion").json()["kept_seconds"]
+    remove(guest)
+    assert domain_states(cloud, "old") == []
+    cloud.undelete(guest.id).raise_for_status()
+    assert (guest.do("os-start"), guest.read(), tpm_file(guest).read_text()) == ("ACTIVE", guest.id, tpm)
+    delete_all(cloud)
 
 
 def test_it_runs_a_job(cloud):

@@ -19,6 +19,7 @@ from jetbridge.api.agents import call_agent
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import (
     remote_consoles,
+    server_deletes,
     server_flavors,
     server_floating_ips,
     server_logins,
@@ -46,6 +47,7 @@ from jetbridge.errors import (
     HypervisorError,
     Invalid,
     JetbridgeError,
+    ServerNotFound,
     ServiceUnavailable,
 )
 from jetbridge.model import states, workflow
@@ -102,8 +104,12 @@ def _stop_and_release(call: Call, server_id: str, argument: Any) -> Response:
 
 
 def _force_delete(call: Call, server_id: str, argument: Any) -> Response:
-    """Delete the server normally: deletes are never deferred, and work in every state."""
-    servers.begin_delete(call, server_id, "force-delete")
+    """Delete the server without keeping its disk, or erase the kept disk of one that is deleted already."""
+    try:
+        servers.begin_delete(call, server_id, "force-delete")
+    except ServerNotFound:
+        if not server_deletes.erase_if_deleted(call, server_id):
+            raise
     return Response(status_code=202)
 
 

@@ -12,7 +12,7 @@ from pydantic import Field
 
 from jetbridge.api.agents import SOURCE, send_operations
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.compute import server_create, server_views
+from jetbridge.api.compute import server_create, server_deletes, server_views
 from jetbridge.api.compute.job_folders import BodyBytes, require_usual_size
 from jetbridge.api.compute.server_queries import Filters, server_filter, server_page
 from jetbridge.api.compute.server_requests import AccessFields, CreateServer
@@ -20,7 +20,7 @@ from jetbridge.api.fields import Body, Description, Hostname, Name
 from jetbridge.api.microversions import check_request
 from jetbridge.api.paging import next_link, split_page
 from jetbridge.api.policy import needs
-from jetbridge.db import actions
+from jetbridge.db import actions, kept_disks
 from jetbridge.db import servers as db
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid
@@ -166,17 +166,23 @@ def update(server_id: str, body: UpdateServer, call: ComputeCall) -> dict[str, A
 @router.delete("/servers/{server_id}", status_code=204, dependencies=[needs("os_compute_api:servers:delete")])
 def delete(server_id: str, call: ComputeCall) -> Response:
     """Delete a server. Repeating the request sends the unfinished delete again."""
-    begin_delete(call, server_id, "delete")
+    begin_delete(call, server_id, "delete", forever=False)
     return Response(status_code=204)
 
 
-def begin_delete(call: Call, server_id: str, name: str) -> None:
+def begin_delete(call: Call, server_id: str, name: str, *, forever: bool = True) -> None:
     database, context = call.services.database, call.context
+    groups = {} if forever else server_deletes.groups_in_neutron(call, server_id)
 
     def write(conn: Connection) -> list[Operation]:
         server, action, facts = admit(call, conn, server_id, name)
         earlier = facts.unfinished
-        if unfinished := under_way(action, facts):
+        unfinished = under_way(action, facts)
+        if forever or not unfinished:  # a delete that has failed leaves its mark
+            kept_disks.end(conn, server.uuid)
+        if not (forever or unfinished):
+            server_deletes.keep_disk(call, conn, server, groups)
+        if unfinished:
             actions.start(
                 conn, server.uuid, "delete", context.request_id, user_id=context.user, project_id=context.project
             )

@@ -294,7 +294,7 @@ class Preparation:
         deleted = set()
         for server in client.servers.search(detail=True, name="^prepare-image-", all_tenants="1"):
             if is_meant(server["name"]) and server["metadata"].get(SERVER_KEY) == self.name:
-                remove(client, server["id"])
+                remove(client, server["id"], forever=True)
                 deleted.add(server["name"])
         for image in client.images.snapshots():
             if is_meant(image["name"] or "") and image["metadata"].get(SERVER_KEY) == self.name:

@@ -169,7 +169,7 @@ class SelfTest:
     def _delete(self, server: str) -> None:
         note(f"deleting the server {self._name}")
         with self._reporting("deleting the server"):
-            self._client.servers.delete(server)
+            self._client.servers.delete(server, forever=True)
             if not watch.until(lambda: not self._client.servers.details_or_none(server), self._operation_seconds):
                 raise CliError(f"it still exists after {self._operation_seconds} s. Run `jetbridge audit`")
 

@@ -2,73 +2,158 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING, Annotated
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from jetbridge.cli.shared import own_servers, running_jobs, watch
+from jetbridge.cli.member.undelete import find_deleted
+from jetbridge.cli.shared import completion, own_servers, running_jobs, watch
 from jetbridge.cli.shared.failures import NOT_FOUND, CliError
 from jetbridge.cli.shared.options import Json
-from jetbridge.cli.shared.output import cell, print_json
+from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.prompts import confirm
 from jetbridge.cli.shared.sentences import refusal
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.api import Client
+from jetbridge.model.time_limit import format_duration
 
 if TYPE_CHECKING:
+    from jetbridge.views.deleted_servers import DeletedServerView
     from jetbridge.views.servers import ServerView
+
+
+Names = Annotated[
+    list[str],
+    typer.Argument(metavar="NAME...", help="Servers of your project, or ids.", autocompletion=completion.servers),
+]
+Forever = Annotated[
+    bool, typer.Option("--forever", help="Erase the disk at once, also that of a server that is deleted already.")
+]
+
+
+@dataclass
+class _Deletion:
+    """What a delete does to one server. ``server`` is None if only its kept disk is left."""
+
+    id: str
+    name: str
+    server: ServerView | None
+    own_disks: list[str]
+    lost: list[str] = field(default_factory=list)  # no undelete brings these back
+    staying: list[str] = field(default_factory=list)
+    kept_seconds: int = 0
 
 
 @with_service
 def delete(
     service: Service,
-    name: own_servers.Name,
+    names: Names,
+    forever: Forever = False,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
     as_json: Json = False,
 ) -> None:
-    """Delete a server, with all files on its disk.
+    """Delete servers, with all files on their disks.
 
-    It names the data that goes, and asks first. To give back the GPU and keep
-    your files, use `jetbridge stop`. Deleting a new server that still waits
-    takes it out of the queue.
+    It names the data that goes, and asks first. `jetbridge undelete` takes a
+    mistake back for a day. To give back the GPU and keep your files, use
+    `jetbridge stop`. Deleting a new server that still waits takes it out of
+    the queue.
 
     [bold]Examples[/bold]
 
       jetbridge delete train
+      jetbridge delete try-1 try-2 --forever
     """
     client = service.connect()
-    server = own_servers.find(client, name)
-    deleted, kept = _data_of(client, server)
-    subject = f"Server {cell(server['name'])} of {cell(server['user'])}, in project {cell(server['project'])},"
-    if deleted:
-        watch.tell(f"{subject} will be deleted. This data goes with it, for good:")
-    else:
-        watch.tell(f"{subject} will be deleted. It has no data of its own.")
-    for each in deleted:
-        watch.tell(f"  {each}")
-    if kept:
-        watch.tell(f"This stays: {', '.join(kept)}.")
-    _name_owners_of_volumes(client, server["id"])
-    question = "Delete it, although a job runs?" if running_jobs.announce([server]) else "Delete it?"
-    confirm(yes, "nothing was deleted", question)
-    remove(client, server["id"])
+    meant = {server["id"]: server for name in names for server in _find(client, name, forever=forever)}
+    deletions = [_announce(client, server, forever=forever) for server in meant.values()]
+    _ask(deletions, yes=yes)
+    results = []
+    for deletion in deletions:
+        results.append(_carry_out(client, deletion, forever=forever))
+        if not as_json:
+            typer.echo(f"Server {cell(deletion.name)} is deleted.")
     if as_json:
-        print_json({"id": server["id"], "name": server["name"], "deleted": deleted, "kept": kept})
-    else:
-        typer.echo(f"Server {cell(server['name'])} is deleted.")
+        print_json(results[0] if len(names) == len(results) == 1 else results)
 
 
-def remove(client: Client, uuid: str) -> None:
+def remove(client: Client, uuid: str, *, forever: bool = False) -> None:
     """Delete a server, and wait until it is gone."""
     try:
-        client.servers.delete(uuid)
+        client.servers.delete(uuid, forever=forever)
         server = watch.until_settled(client, uuid, "Still deleting. Ctrl-C does not cancel that.")
     except CliError as error:
         if error.code == NOT_FOUND:
             return
         raise
     raise refusal(f"server {cell(server['name'])} could not be deleted: {server['fault']}", server["sentence"])
+
+
+def _find(client: Client, name: str, *, forever: bool) -> Sequence[ServerView | DeletedServerView]:
+    """Return the server of this name. If there is none, ``forever`` means the deleted ones."""
+    deleted = find_deleted(client, name) if forever else []
+    try:
+        server = own_servers.find(client, name)
+    except CliError as error:
+        if error.code != NOT_FOUND or not deleted:
+            raise
+        return deleted
+    if deleted:
+        note(f"this is the present server {cell(name)}. To erase the deleted one, give its ID: {deleted[0]['id']}")
+    return [server]
+
+
+def _announce(client: Client, server: ServerView | DeletedServerView, *, forever: bool) -> _Deletion:
+    """Say which data goes, and whether it can be brought back."""
+    subject = cell(f"{server['name']} of {server['user']}, in project {server['project']},")
+    if "kept_until" in server:
+        watch.tell(f"The disk of the deleted server {subject} will be erased, for good.")
+        return _Deletion(server["id"], server["name"], None, ["its kept disk"])
+    deletion, reason = _data_of(client, server), None
+    if deletion.own_disks and not forever:
+        preview = client.servers.preview_delete(server["id"])
+        deletion.kept_seconds, reason = preview["kept_seconds"], preview["reason"]
+    if deletion.kept_seconds:
+        watch.tell(f"Server {subject} will be deleted. This data goes with it:")
+        lines = [*deletion.own_disks, *(f"{data}, for good" for data in deletion.lost)]
+    elif lines := [*deletion.own_disks, *deletion.lost]:
+        watch.tell(f"Server {subject} will be deleted. This data goes with it, for good:")
+    else:
+        watch.tell(f"Server {subject} will be deleted. It has no data of its own.")
+    for line in lines:
+        watch.tell(f"  {line}")
+    if deletion.kept_seconds:
+        period = format_duration(deletion.kept_seconds)
+        watch.tell(f"`jetbridge undelete` can bring it back for {period}, unless its host needs the space.")
+    elif reason:
+        watch.tell(f"There is no way back, because {reason}.")
+    if deletion.staying:
+        watch.tell(f"This stays: {', '.join(deletion.staying)}.")
+    _name_owners_of_volumes(client, server["id"])
+    return deletion
+
+
+def _ask(deletions: Sequence[_Deletion], *, yes: bool) -> None:
+    has_job = running_jobs.announce([deletion.server for deletion in deletions if deletion.server])
+    question = "Delete it" if len(deletions) == 1 else f"Delete these {len(deletions)} servers"
+    confirm(yes, "nothing was deleted", f"{question}, although a job runs?" if has_job else f"{question}?")
+
+
+def _carry_out(client: Client, deletion: _Deletion, *, forever: bool) -> dict[str, Any]:
+    remove(client, deletion.id, forever=forever)
+    kept = find_deleted(client, deletion.id) if deletion.kept_seconds else []
+    if deletion.kept_seconds and not kept:
+        warn(f"the host could not keep the disk of {cell(deletion.name)}, so it cannot be undeleted")
+    return {
+        "id": deletion.id,
+        "name": deletion.name,
+        "deleted": [*deletion.own_disks, *deletion.lost],
+        "kept": deletion.staying,
+        "undelete_until": kept[0]["kept_until"] if kept else None,
+    }
 
 
 def _name_owners_of_volumes(client: Client, uuid: str) -> None:
@@ -78,23 +163,21 @@ def _name_owners_of_volumes(client: Client, uuid: str) -> None:
                 watch.tell(cell(f"The volume {each['name'] or each['id']} belongs to {each['user']}."))
 
 
-def _data_of(client: Client, server: ServerView) -> tuple[list[str], list[str]]:
+def _data_of(client: Client, server: ServerView) -> _Deletion:
     """Describe the data that is deleted with the server, and the data that stays."""
     details = client.servers.details(server["id"])
-    flavor = details["flavor"]
-    deleted: list[str] = []
-    kept: list[str] = []
+    flavor, data = details["flavor"], _Deletion(server["id"], server["name"], server, [])
     # A server that failed or was restored may have a disk although it has no time of launch.
     has_disks = server["vm_state"] != "building"
     if has_disks and details["image"]:
         size = f" of {flavor['disk']} GiB" if flavor["disk"] else ""
-        deleted.append(f"its disk{size}, with the home folders and everything installed")
+        data.own_disks.append(f"its disk{size}, with the home folders and everything installed")
     if has_disks and flavor["ephemeral"]:
-        deleted.append(f"its scratch disk of {flavor['ephemeral']} GiB")
-    deleted += [f"the data on its drive {each['product_name']}" for each in server["devices"] if each["is_drive"]]
+        data.own_disks.append(f"its scratch disk of {flavor['ephemeral']} GiB")
+    data.lost += [f"the data on its drive {each['product_name']}" for each in server["devices"] if each["is_drive"]]
     for volume in details["os-extended-volumes:volumes_attached"]:
-        (deleted if volume["delete_on_termination"] else kept).append(_volume(client, volume["id"]))
-    return deleted, kept
+        (data.lost if volume["delete_on_termination"] else data.staying).append(_volume(client, volume["id"]))
+    return data
 
 
 def _volume(client: Client, uuid: str) -> str:

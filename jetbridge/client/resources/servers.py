@@ -19,6 +19,7 @@ from jetbridge.client.waiting import SHELVED, Waiter
 if TYPE_CHECKING:
     from jetbridge.model.job_folder import JobFolder
     from jetbridge.views.deadlines import DeadlineList, DeadlineView
+    from jetbridge.views.deleted_servers import DeletedServerList, DeletedServerView, DeletionPreview, Undeletion
     from jetbridge.views.journeys import ServerJourneys
     from jetbridge.views.load import LoadHistory, ServerLoad
     from jetbridge.views.servers import (
@@ -206,9 +207,27 @@ class Servers(Resource):
             body["jetbridge:duration"] = duration
         return str(self._session.post(f"{COMPUTE}/servers", body, version=version, query=query)["server"]["id"])
 
-    def delete(self, uuid: str) -> None:
-        """Request the deletion of a server and its disks."""
-        self._session.send("DELETE", _compute_path(uuid), {})
+    def delete(self, uuid: str, *, forever: bool = False) -> None:
+        """Request the deletion of a server. ``forever`` erases its disks at once, also if it is deleted already."""
+        if forever:
+            self.action(uuid, {"forceDelete": None})
+        else:
+            self._session.send("DELETE", _compute_path(uuid), {})
+
+    def preview_delete(self, uuid: str) -> DeletionPreview:
+        """Return for how long a delete could be taken back."""
+        result: DeletionPreview = self._session.get(f"{_path(uuid)}/deletion")
+        return result
+
+    def deleted(self) -> builtins.list[DeletedServerView]:
+        """Return the deleted servers whose disks are kept, the latest first."""
+        result: DeletedServerList = self._session.get(f"{V1}/deleted-servers")
+        return result["servers"]
+
+    def undelete(self, uuid: str, *, name: str | None = None) -> Undeletion:
+        """Bring a deleted server back, stopped. ``name`` is needed if its owner has used its name again."""
+        result: Undeletion = self._session.post(f"{V1}/deleted-servers/{segment(uuid)}/undelete", {"name": name})
+        return result
 
     def search(self, *, detail: bool = False, **filters: str | None) -> builtins.list[dict[str, Any]]:
         """Return the project's servers that pass the Compute API's filters, newest first."""

@@ -1,14 +1,16 @@
-"""The host's step of a delete."""
+"""The host's steps of a delete and an undelete."""
 
 from __future__ import annotations
 
 import logging
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
+from dataclasses import replace
 
-from jetbridge.compute import claims, ownership, store
+from jetbridge.compute import claims, domain, firmware, kept_disks, lost_disks, ownership, store
 from jetbridge.compute.devices.base import FollowUp, HostTransaction
 from jetbridge.compute.host import AgentHost, log_fields
+from jetbridge.compute.operations import guest, power
 from jetbridge.compute.operations.power import StopWaits
 from jetbridge.db import consumers, servers
 from jetbridge.db.connection import Connection
@@ -24,12 +26,9 @@ def delete(host: AgentHost, run: StepRun, waits: StopWaits, report: Callable[[],
     """Remove the guest, then free its resources. ``report`` updates the host's providers in Placement."""
     context, server, claim = run.context, run.server, run.current
     with waits.ignoring(server.domain_name):
-        with run.part("stop"):
-            ownership.destroy_domain(host, context, server.uuid)
-        with run.part("undefine"):
-            ownership.undefine_domain(host, context, server.uuid)
+        remove_domain(host, run, waits, run.part)
         with run.part("files"):
-            ownership.remove_files(host, context, server)
+            kept = _keep_or_remove_files(host, run)
     if claim is not None:
         _free_devices(host, run, claim, report)
     with run.part("deallocate"):
@@ -46,10 +45,52 @@ def delete(host: AgentHost, run: StepRun, waits: StopWaits, report: Callable[[],
         if claim is None:
             host.database.write(mark_deleted)
         else:
-            claims.release(host, context, claim, mark_deleted)
-    for other in sorted({each.host for each in run.claims.values() if each is not claim}):
+            claims.release(host, context, replace(claim, keep_disk=kept), mark_deleted)
+    hosts_to_clean = {each.host for each in run.claims.values() if each is not claim}
+    if kept and not any(each.kept_until for each in store.local_claims(host, server.uuid)):
+        hosts_to_clean.add(host.name)  # a forced delete has come meanwhile
+    for other in sorted(hosts_to_clean):
         with suppress(JetbridgeError):  # that host's next periodic pass also removes the claim
             host.bus.cast(context, "compute", "update_resources", {}, source=host.source, server=other)
+
+
+def remove_domain(
+    host: AgentHost, run: StepRun, waits: StopWaits, part: Callable[[str], AbstractContextManager[object]] = nullcontext
+) -> None:
+    """Power off and undefine the guest of a server that is being deleted. A kept disk gets its firmware state."""
+    context, server = run.context, run.server
+    with part("stop"):
+        power.spare_cards(host, context, server.uuid, waits)
+        ownership.destroy_domain(host, context, server.uuid)
+    with part("undefine"):
+        if run.current is not None and run.current.kept_until is not None:
+            firmware.try_to_save(host, server.uuid)
+        ownership.undefine_domain(host, context, server.uuid)
+
+
+def _keep_or_remove_files(host: AgentHost, run: StepRun) -> bool:
+    """Return whether the server's folder stays for an undelete."""
+    server, claim = run.server, run.current
+    if claim and claim.kept_until and ownership.owns_folder(host, server) and kept_disks.has_room_for(host, server):
+        domain.remove_job(host, run.context, claim)
+        lost_disks.note_deletion(host, claim)
+        return True
+    ownership.remove_files(host, run.context, server)
+    return False
+
+
+def define_again(host: AgentHost, run: StepRun) -> None:
+    """Define the guest of an undeleted server. If that fails, its disk is safe, and each start tries again."""
+    claim = run.current
+    assert claim is not None
+    try:
+        power.define_from_claim(host, run.context, claim, run.check_cancelled)
+    except JetbridgeError as error:
+        guest.keep_undefined(host, run, claim, error)
+        return
+    guest.record_power_state(host, run)
+    if host.connection.disks.paths(claim.server.folder).config_drive is not None:  # it may name an old address or job
+        domain.make_config_drive(host, run.context, replace(claim, server=replace(claim.server, config_drive=True)))
 
 
 def _free_devices(host: AgentHost, run: StepRun, claim: Claim, report: Callable[[], None]) -> None:

@@ -105,12 +105,7 @@ def shut_down(host: AgentHost, run: StepRun, waits: power.StopWaits) -> None:
 def abandon(host: AgentHost, run: StepRun) -> None:
     """Power off the guest in a rollback. Its disk may be retained, so try to save its firmware state with it."""
     ownership.destroy_domain(host, run.context, run.server.uuid)
-    try:
-        firmware.save_to_folder(host, run.server.uuid)
-    except JetbridgeError as error:
-        logger.warning(
-            "Could not save the firmware state of server %s on host %s: %s", run.server.uuid, host.name, error
-        )
+    firmware.try_to_save(host, run.server.uuid)
 
 
 def halt(host: AgentHost, run: StepRun, waits: power.StopWaits) -> None:
@@ -118,6 +113,7 @@ def halt(host: AgentHost, run: StepRun, waits: power.StopWaits) -> None:
     if run.details.action == states.REVERT.name and run.server.attached_volumes:
         with suppress(HypervisorError):
             power.shut_down(host, run.context, run.server, waits)
+    power.spare_cards(host, run.context, run.server.uuid, waits)
     abandon(host, run)
     record_power_state(host, run)
     try:
@@ -152,7 +148,7 @@ def spawn(host: AgentHost, run: StepRun) -> None:
         try:
             define_and_start(run.current)
         except JetbridgeError as error:  # the data is safe without a domain, and each start defines that anew
-            _keep_undefined(host, run, run.current, error)
+            keep_undefined(host, run, run.current, error)
     elif run.details.selection and run.operation.step == "spawn":  # a rebuild and a rollback keep their devices
         other_cards.start(host, run, define_and_start)
     else:
@@ -162,7 +158,7 @@ def spawn(host: AgentHost, run: StepRun) -> None:
         uploads.tidy(host, ending=run.operation.id)
 
 
-def _keep_undefined(host: AgentHost, run: StepRun, claim: Claim, error: JetbridgeError) -> None:
+def keep_undefined(host: AgentHost, run: StepRun, claim: Claim, error: JetbridgeError) -> None:
     ownership.require_folder(host, claim.server)
     ownership.undefine_domain(host, run.context, claim.server.uuid)  # it would name the replaced folder
     lost_disks.write_server_note(host, claim)

@@ -25,7 +25,7 @@ from jetbridge.compute import (
     store,
 )
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import actions, request_specs, servers
+from jetbridge.db import actions, request_specs, server_gpus, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, DeviceIdentityMismatch, HypervisorError, JetbridgeError
 from jetbridge.extra_specs.resolve import stored_settings
@@ -52,6 +52,9 @@ START_TRIES = 2
 
 SHUTDOWN_RETRY_SECONDS = 10.0
 """The interval between shutdown requests. A guest misses those that arrive while it boots."""
+
+AMD = "1002"
+CARD_SHUTDOWN_SECONDS = 20.0
 
 FORCED_REBOOT_EVENT = "compute_force_reboot"
 
@@ -336,8 +339,26 @@ def shut_down_domain(host: AgentHost, context: RequestContext, uuid: str, waits:
     ownership.destroy_domain(host, context, uuid)
 
 
+def spare_cards(host: AgentHost, context: RequestContext | None, uuid: str, waits: StopWaits) -> None:
+    """Give a guest with an AMD card a short time to shut down, before the caller forces it off.
+
+    Some of these cards cannot be reset unless their driver has stopped them, and are then dead until the host reboots.
+    """
+    with host.database.read() as conn:
+        has_card = server_gpus.has_vendor(conn, uuid, AMD)
+    if has_card:
+        with suppress(HypervisorError):
+            seconds = min(host.shutdown_seconds, CARD_SHUTDOWN_SECONDS)
+            _request_shutdown(host, context, uuid, waits, seconds, host.check_link)
+
+
 def _request_shutdown(
-    host: AgentHost, context: RequestContext, uuid: str, waits: StopWaits, seconds: float, check: Callable[[], None]
+    host: AgentHost,
+    context: RequestContext | None,
+    uuid: str,
+    waits: StopWaits,
+    seconds: float,
+    check: Callable[[], None],
 ) -> bool:
     """Repeat the request for up to ``seconds``, and return whether the guest is off. ``check`` raises to end the wait."""
 

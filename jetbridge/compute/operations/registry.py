@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from functools import partial
 
-from jetbridge.compute import lost_cards
+from jetbridge.compute import kept_disks, lost_cards
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import (
     build,
@@ -31,6 +31,24 @@ from jetbridge.compute.reporting.outdated import RefreshHost
 from jetbridge.steps.runner import Runner, StepRun
 
 Step = Callable[[AgentHost, StepRun], None]
+
+
+_WRITING = frozenset(
+    (
+        *("prepare", "create-disks", "download", "take-disk", "copy-disks", "transfer-disks", "recover-disks"),
+        *("power-on", "reboot", "power-cycle", "spawn", "restore", "start-guest", "prepare-rescue"),
+        *("grow-root-disk", "change-cds", "plug-volume", "grow-volume", "extend-volume-file"),
+    )
+)
+"""The steps that fetch an image, or after which a guest may write more than before. Kept disks yield first."""
+
+
+def _with_room(step: Step) -> Step:
+    def make_room_then_step(host: AgentHost, run: StepRun) -> None:
+        kept_disks.make_room(host)
+        step(host, run)
+
+    return make_room_then_step
 
 
 def _then_refresh(step: Step, refresh_if_requested: Callable[[], None]) -> Step:
@@ -59,6 +77,7 @@ def workflow_runner(
         "roll-back": partial(build.roll_back, refresh_host=refresh_host),
         "roll-back-later": partial(build.roll_back, refresh_host=refresh_host),
         "stop": partial(delete.delete, waits=waits, report=report),
+        "define-again": delete.define_again,
         "power-on": partial(starting, step=power.power_on),
         "power-off": partial(power.power_off, waits=waits),
         "reboot": partial(starting, step=partial(power.soft_reboot, waits=waits)),
@@ -122,7 +141,7 @@ def workflow_runner(
         "delete-volume-file": volume_file.delete,
         "fail-volume": volume_file.record_failure,
     }
-    bound = {name: partial(step, host) for name, step in steps.items()}
+    bound = {name: partial(_with_room(step) if name in _WRITING else step, host) for name, step in steps.items()}
     down_time = host.settings.service_down_time
     return Runner(
         host.database,

@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from jetbridge.compute import missing_data, volume_files
+from jetbridge.compute import kept_disks, missing_data, volume_files
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.operations import volume_moves
 from jetbridge.db import volumes
@@ -52,6 +52,8 @@ def _write(host: AgentHost, run: StepRun, volume: LocalVolume) -> None:
                     volume.id, volume.size_gb, source.id, domain, partial(_check_stopping, host)
                 )
                 return
+    if volume.image_id:  # its size is unknown before the download
+        kept_disks.make_room(host, volume.size_gb * GIB)
     image = host.image_files.fetch(run.context, volume.image_id) if volume.image_id else None
     if image is not None:
         _require_space(host, image.size)
@@ -152,6 +154,7 @@ def _locked_volume(host: AgentHost, volume_id: str) -> Iterator[tuple[LocalVolum
 
 
 def _require_space(host: AgentHost, needed: int) -> None:
+    kept_disks.make_room(host, needed, host.connection.volumes.facts().path)
     if refusal := host.connection.volumes.space(host.settings.min_free_disk_mb).refusal(needed):
         raise Conflict(f"The copy does not fit: {refusal}")
 

@@ -14,7 +14,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from jetbridge.compute import peers, volume_copies, volume_files
+from jetbridge.compute import kept_disks, peers, volume_copies, volume_files
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.compute.operations import guest
 from jetbridge.db import operations, servers, volumes
@@ -119,6 +119,7 @@ def fetch(
     progress: Progress,
 ) -> None:
     """Pass ``store`` the way to another host's exported volume, which has ``size`` bytes of data."""
+    kept_disks.make_room(host, size, host.connection.volumes.facts().path)
     if refusal := host.connection.volumes.space(host.settings.min_free_disk_mb).refusal(size):
         raise Conflict(f"The copy of {str(source).lower()} does not fit: {refusal}")
     server = run.subject.uuid if run.subject else None

@@ -6,11 +6,11 @@ import time
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import ownership, store, volumes
+from jetbridge.compute import store, volumes
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.host import AgentHost
 from jetbridge.compute.hot_plug import attach_device
-from jetbridge.compute.operations import power
+from jetbridge.compute.operations import delete, power
 from jetbridge.compute.operations.interface import POLL_SECONDS, UNPLUG_SECONDS
 from jetbridge.db import block_devices, operations, servers
 from jetbridge.db.connection import Connection
@@ -115,8 +115,7 @@ def remove_guest(host: AgentHost, run: StepRun, waits: power.StopWaits) -> None:
     if possibly_detached:  # record this first: without the domain, a repeated step cannot detect them
         run.commit(preserve)
     with waits.ignoring(run.server.domain_name):
-        ownership.destroy_domain(host, run.context, uuid)
-        ownership.undefine_domain(host, run.context, uuid)
+        delete.remove_domain(host, run, waits)
 
     def release(conn: Connection) -> None:
         server, _ = run.check(conn)

@@ -138,10 +138,13 @@ claims = Table(
     Column("image_bytes", BigInteger),
     Column("volume_bytes", BigInteger),
     Column("manual_edits", short_text(255)),
+    Column("kept_until", moment()),  # the server's delete can be taken back until then
+    Column("remains", long_text()),  # JSON: what the delete has taken from the server's record
     Column("created_at", moment()),
     UniqueConstraint("uuid"),
     Index("ix_claims_instance", "instance_uuid"),
     Index("ix_claims_node", "compute_node_id"),
+    Index("ix_claims_kept", "kept_until"),
 )
 
 server_groups = Table(

@@ -1,4 +1,4 @@
-"""Build, delete and the changes of power state."""
+"""Build, delete, undelete and the changes of power state."""
 
 from __future__ import annotations
 
@@ -20,13 +20,14 @@ from jetbridge.model.workflow.common import (
     SETTLE,
     SOURCE,
     TARGET,
+    UPDATE_ALLOCATION,
     Step,
     fetch_volumes_step,
     has_volumes,
     renew_volumes_step,
     settle_volumes_step,
 )
-from jetbridge.model.workflow.declaration import END, WAIT, Workflow, is_deleting
+from jetbridge.model.workflow.declaration import END, WAIT, Takes, Workflow, is_deleting
 from jetbridge.model.workflow.details import Details, Site
 
 SELECT_HOST = "select-host"
@@ -34,6 +35,7 @@ FOLLOW = "follow"  # wait until the first build of the request has been schedule
 CLAIM = "claim"
 FAIL = "fail"
 DELETE_EVENT = "compute_terminate_instance"
+UNDELETE = "undelete"
 
 
 def _creates_volumes(server: Server, details: Details) -> bool:
@@ -144,6 +146,19 @@ WORKFLOWS: Mapping[str, Workflow] = {
         deletes=True,
         frees_devices=True,
         after_restore="Delete the server again.",
+    ),
+    # The request's own transaction revives the server. If its host is down, the next start defines the guest.
+    UNDELETE: Workflow(
+        states.UNDELETE,
+        {
+            UPDATE_ALLOCATION: Step(CONDUCTOR, "define-again", always=True),
+            "define-again": Step(SOURCE, on_error=END, if_down=END, optional=True),
+        },
+        result=lambda *_: states.TASK_ENDED,
+        needs=Needs(rule="jetbridge:servers:undelete"),
+        takes=Takes.DISK,
+        shows_errors="ours",
+        after_restore="The server is back all the same.",
     ),
     **POWER,
 }

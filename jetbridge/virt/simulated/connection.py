@@ -20,7 +20,7 @@ from jetbridge.virt.connection import DiskRequest, DomainInfo, HypervisorEvent, 
 from jetbridge.virt.console_lines import lines_with
 from jetbridge.virt.device_state import DeadFunctions
 from jetbridge.virt.firmware import Firmware, LibvirtFirmware
-from jetbridge.virt.folders import CONSOLE_LOG, GuestFolders
+from jetbridge.virt.folders import CONSOLE_LOG
 from jetbridge.virt.guest.tuning import tuned
 from jetbridge.virt.guest.volumes import volumes_of
 from jetbridge.virt.in_guest.recipe_script import GuestJob
@@ -28,7 +28,7 @@ from jetbridge.virt.simulated import jobs, mdevs
 from jetbridge.virt.simulated.addresses import with_addresses
 from jetbridge.virt.simulated.consoles import SimulatedConsoles
 from jetbridge.virt.simulated.dhcp import SimulatedDhcp
-from jetbridge.virt.simulated.disks import SimulatedDisks, image_size, set_size
+from jetbridge.virt.simulated.disks import SimulatedDisks, SimulatedFolders, image_size, set_size
 from jetbridge.virt.simulated.drives import check_drives, check_hot_plug, with_medium
 from jetbridge.virt.simulated.exports import SimulatedExports
 from jetbridge.virt.simulated.firmware import create_state, remove_state
@@ -108,7 +108,7 @@ class SimulatedConnection:
         self.shares = SimulatedShares()
         self.tunnels = SimulatedTunnels()
         self.consoles = SimulatedConsoles(machine)
-        self.folders = GuestFolders(PosixPath(machine.store.folder, "guests"), machine.host)
+        self.folders = SimulatedFolders(PosixPath(machine.store.folder, "guests"), machine.host)
         self.firmware = Firmware(self.folders, LibvirtFirmware.system(machine.store.folder))
         self.load = SimulatedLoad(self.folders, machine, self._call)
         self.disks = SimulatedDisks(self.folders, self._call)

@@ -10,17 +10,17 @@ import math
 import shutil
 from collections.abc import Callable
 from contextlib import AbstractContextManager
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from pathlib import Path, PosixPath
 from typing import Any
 
 from jetbridge.formats.boot_loaders import boot_loaders
 from jetbridge.formats.qcow2 import is_qcow2
 from jetbridge.model.firmware import BootLoaders, EfiLoader
-from jetbridge.model.space import GIB
+from jetbridge.model.space import GIB, Space
 from jetbridge.virt.disks import Disks, publish
 from jetbridge.virt.folders import GuestFolders
-from jetbridge.virt.storage import DiskExport, Progress, Remote, ScratchKind
+from jetbridge.virt.storage import DiskExport, HostPath, Progress, Remote, ScratchKind
 from jetbridge.virt.transfer import copier
 
 _SNAPSHOT = b"simulated disk\n"
@@ -96,6 +96,11 @@ def disk_from_image(image: Path, target: Path, size_gb: int) -> Path:
     """Write a standalone disk with the image's content."""
     target.write_text(json.dumps({"base": str(image), "size_gb": size_gb}))
     return _save(target, target, base=None, **merged(target))
+
+
+class SimulatedFolders(GuestFolders):
+    def space(self, min_free_mb: int | None, path: HostPath | None = None) -> Space:
+        return replace(super().space(min_free_mb, path), simulated=True)
 
 
 class SimulatedDisks(Disks):

@@ -73,6 +73,7 @@ def test_only_steps_that_produce_no_result_may_be_skipped_without_an_error() -> 
         ("give", "write-note"),
         ("delete", "remove-guest"),
         ("delete", "stop"),
+        ("undelete", "define-again"),  # the next start defines the guest
         ("evacuation", "shut-down"),
         ("recovery", "set-aside"),
         ("recovery", "drop-disk"),

@@ -34,6 +34,8 @@ type Results = {
   "GET /jetbridge/v1/default-key-pair": DefaultKeyPair;
   "GET /jetbridge/v1/default-quotas": QuotaList;
   "PUT /jetbridge/v1/default-quotas": QuotaList;
+  "GET /jetbridge/v1/deleted-servers": DeletedServerList;
+  "POST /jetbridge/v1/deleted-servers/{}/undelete": Undeletion;
   "GET /jetbridge/v1/device-errors": CardErrorList;
   "GET /jetbridge/v1/device-health": UnhealthyDeviceList;
   "GET /jetbridge/v1/devices": DeviceList;
@@ -108,6 +110,7 @@ type Results = {
   "GET /jetbridge/v1/servers/{}/deadline": DeadlineView;
   "POST /jetbridge/v1/servers/{}/deadline": DeadlineView;
   "PUT /jetbridge/v1/servers/{}/deadline": DeadlineView;
+  "GET /jetbridge/v1/servers/{}/deletion": DeletionPreview;
   "PUT /jetbridge/v1/servers/{}/duration": DeadlineView;
   "POST /jetbridge/v1/servers/{}/exports": ExportResult;
   "GET /jetbridge/v1/servers/{}/exports/{}": ExportResult;
@@ -448,6 +451,29 @@ type DeadlineView = {
 
 type DefaultKeyPair = {
   name: string | null;
+};
+
+type DeletedServerList = {
+  servers: DeletedServerView[];
+};
+
+type DeletedServerView = {
+  id: string;
+  name: string;
+  flavor: string;
+  user_id: string;
+  user: string;
+  project_id: string;
+  project: string;
+  is_own: boolean;
+  may_undelete: boolean;
+  deleted_at: string;
+  kept_until: string;
+};
+
+type DeletionPreview = {
+  kept_seconds: number;
+  reason: string | null;
 };
 
 type DestinationResult = {
@@ -2379,6 +2405,12 @@ type TurnRules = {
   wait: string | null;
   time_limit: string | null;
   idle_limit: string | null;
+};
+
+type Undeletion = {
+  id: string;
+  name: string;
+  warnings: string[];
 };
 
 type UnhealthyDevice = {

@@ -2,15 +2,27 @@
 
 from tests.system.access.rows.block_storage import V
 from tests.system.access.rows.servers import ATTACHMENT, NEW, S
-from tests.system.access.table import ADMIN, OK, WRITE, C, Row, action
+from tests.system.access.table import ADMIN, ANY_USER, OK, READ, WRITE, C, J, Row, action, provides
 
 SPARE = {"volumeId": "<spare_volume>", "delete_on_termination": True}
 MAPPING = {"source_type": "volume", "uuid": "<spare_volume>", "delete_on_termination": True}
 ATTACHED = {"volumeId": "<attached_volume>"}
 
+
+@provides
+def deleted_server(world):
+    world.ok("owner", f"DELETE {S}")
+    world.cloud.wait_gone(world["server"])
+    return world["server"]
+
+
 ROWS = [
     Row(f"DELETE {S}", WRITE, colleague=403),
     action("forceDelete", WRITE, colleague=403),
+    Row(f"GET {J}/servers/<server>/deletion", READ),
+    Row(f"GET {J}/deleted-servers", ANY_USER),
+    Row(f"POST {J}/deleted-servers/<deleted_server>/undelete", WRITE, {}, colleague=403),
+    Row(f"POST {C}/servers/<deleted_server>/action", WRITE, {"forceDelete": None}, colleague=403),
     action("rebuild", WRITE, {"imageRef": "<image>"}, colleague=403),
     action("revertResize", WRITE, ok=409, colleague=403),
     action("evacuate", ADMIN, {}, ok=400, colleague=403),

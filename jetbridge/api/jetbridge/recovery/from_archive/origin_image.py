@@ -38,7 +38,7 @@ def why_not_stored(call: Call, plan: ImportPlan, disks: Sequence[Member]) -> str
     if any(max(each.size, each.virtual_size) > limits.IMAGE_BYTES.maximum for each in disks):
         return "Its disk is larger than an image can be."
     size, project = sum(each.size for each in disks), call.context.project
-    if call.services.glance is None and (refusal := call.services.images.space().refusal(size)):
+    if call.services.glance is None and (refusal := call.services.images.refusal(size)):
         return f"Its disk does not fit into the image store: {refusal}."
     try:
         with call.services.database.read() as conn:

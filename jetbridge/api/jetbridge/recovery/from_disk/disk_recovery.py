@@ -26,7 +26,9 @@ from jetbridge.db import (
     lost_disks,
     mobility,
     operations,
+    purge,
     request_specs,
+    restore_holds,
     restores,
     servers,
 )
@@ -156,6 +158,8 @@ def _start(
     def write(conn: Connection) -> Operation:
         if is_new:
             assert disk.note is not None
+            if restore_holds.deleted_in_backup(conn, [server.uuid]) and not purge.forget_server(conn, server.uuid):
+                raise Conflict(f"Another host may still have a disk of server {server.uuid}. Retry when it is up.")
             new = replace(server, networks=recovered.restore(conn, disk.note, server.networks)[0])
             servers.create(conn, new, pci_requests=spec.pci_requests, numa_topology=spec.numa_topology)
             request_specs.create(conn, spec)
@@ -226,7 +230,8 @@ def _server_for(call: Call, disk: UnusedDisk, named: str | None) -> tuple[Server
         return server, False
     recorded = None
     with suppress(ServerNotFound), call.services.database.read() as conn:
-        recorded = servers.get(conn, str(disk.server), deleted_too=True)
+        if not restore_holds.deleted_in_backup(conn, [str(disk.server)]):
+            recorded = servers.get(conn, str(disk.server), deleted_too=True)
     own = disk_owner.own_server(disk, recorded)
     if isinstance(own, ServerNote):
         return _from_note(call, own), True

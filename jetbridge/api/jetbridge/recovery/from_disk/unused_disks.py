@@ -49,6 +49,7 @@ def latest(services: ApiServices, context: RequestContext, disks: list[UnusedDis
     with services.database.read() as conn:
         existing = servers.get_many(conn, list(uuids))
         recorded = servers.find_uuids(conn, ServerFilter(uuids=uuids, deleted=None)) if uuids else ()
+        recorded = tuple(set(recorded) - restore_holds.deleted_in_backup(conn, recorded))
         down = down_hosts(conn, services.settings.service_down_time)
     intact = {key for key, state in files.items() if state is not recovery.VolumeFile.MISSING}
     return recovery.latest(disks, existing, set(recorded) - existing.keys(), intact_volumes=intact, down_hosts=down)

@@ -65,13 +65,15 @@ def plan(call: ComputeCall, begin: bool = False) -> AdoptionPlan:
     return {
         "changes": [_view(item) for item in sorted(items, key=adoption.order)],
         "skipped": [
-            {"disk": disk.id, "host": disk.host}
-            for disk in disks
-            if disk not in latest and disk.kind is not DiskKind.RETAINED
+            {"disk": disk.id, "host": disk.host} for disk in disks if disk not in latest and _may_be_in_use(disk)
         ],
         "unseen": unseen,
         "not_kept": _not_kept(call, latest, reports),
     }
+
+
+def _may_be_in_use(disk: UnusedDisk) -> bool:
+    return disk.kind is not DiskKind.RETAINED and not disk.is_of_deleted_server
 
 
 def _items_of_hosts(

@@ -1,0 +1,98 @@
+"""jetbridge undelete."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from jetbridge.cli.shared import own_servers
+from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.output import cell, needs_ids, note, print_json, print_table, warn
+from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import local_time, table_time
+from jetbridge.client.api import Client
+
+if TYPE_CHECKING:
+    from jetbridge.views.deleted_servers import DeletedServerView
+
+
+@with_service
+def undelete(
+    service: Service,
+    key: Annotated[
+        str | None, typer.Argument(metavar="[NAME]", help="A deleted server of your project, or an id.")
+    ] = None,
+    name: Annotated[str | None, typer.Option(help="A new name, if you have used the old one again.")] = None,
+    as_json: Json = False,
+) -> None:
+    """Bring a deleted server back, with its files.
+
+    Its disk is kept for a day, unless its host needs the space. The server
+    returns stopped, and without its volumes and floating IPs. Without NAME,
+    this lists the servers that can be brought back.
+
+    [bold]Examples[/bold]
+
+      jetbridge undelete
+      jetbridge undelete train
+      jetbridge undelete train --name train-old
+    """
+    if key is None and name is not None:
+        raise CliError("--name needs the deleted server: jetbridge undelete NAME --name NEW", USAGE)
+    client = service.connect()
+    if key is None:
+        _list(client.servers.deleted(), as_json)
+        return
+    if not (kept := find_deleted(client, key)):
+        advice = "`jetbridge undelete` lists those that are"
+        raise CliError(f"no deleted server {cell(key)} is kept in your project. {advice}", NOT_FOUND)
+    latest, *older = kept
+    result = client.servers.undelete(latest["id"], name=name)
+    for warning in result["warnings"]:
+        warn(cell(warning))
+    if older:
+        note(f"this is the one deleted at {local_time(latest['deleted_at'])}. `jetbridge undelete` lists the others")
+    if as_json:
+        print_json(result)
+    else:
+        start = own_servers.command_for("start", result["name"] if latest["is_own"] else result["id"])
+        typer.echo(f"Server {cell(result['name'])} is back, and stopped. To use it: {start}")
+
+
+def find_deleted(client: Client, key: str) -> list[DeletedServerView]:
+    """Return the deleted servers that an ID or a name means, the latest first.
+
+    A name means the caller's own servers, or else those of the project.
+    """
+    kept = client.servers.deleted()
+    if by_id := [server for server in kept if server["id"] == key]:
+        return by_id
+    return _nearest(client, [server for server in kept if server["name"] == key])
+
+
+def _nearest(client: Client, named: list[DeletedServerView]) -> list[DeletedServerView]:
+    if own := [server for server in named if server["is_own"]]:
+        return own
+    project = client.console.session()["project_id"] if named else None
+    return [server for server in named if server["project_id"] == project]
+
+
+def _list(kept: list[DeletedServerView], as_json: bool) -> None:
+    if as_json:
+        print_json(kept)
+        return
+    with_ids = needs_ids([server["name"] for server in kept]) or not all(server["is_own"] for server in kept)
+    rows = [
+        [
+            server["name"],
+            server["user"],
+            table_time(server["deleted_at"]),
+            table_time(server["kept_until"]),
+            *([server["id"]] if with_ids else []),
+        ]
+        for server in kept
+    ]
+    columns = ["NAME", "OWNER", "DELETED", "KEPT UNTIL", *(["ID"] if with_ids else [])]
+    print_table(columns, rows, empty="No deleted server is kept.", optional=["DELETED"])
