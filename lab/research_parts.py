@@ -5,6 +5,7 @@ from __future__ import annotations
 import platform
 import shutil
 import sys
+import time
 from pathlib import Path
 
 from lab.cache import LAB, PROJECT, built, fingerprint, run
@@ -31,16 +32,15 @@ def debian_13_packages() -> Path:
 
 
 def debian_13_wheels() -> Path:
-    """Return a folder with 6 GB of wheels: today's PyTorch, and the newest one for CUDA 13.0, which driver 580 has."""
+    """Return a folder with 6 GB of wheels: this month's PyTorch, and the newest one for CUDA 13.0, which driver 580 has."""
     pip = ["env", "PIP_CONSTRAINT=/dev/null", sys.executable, "-m", "pip"]  # a guest lacks this machine's constraints
     target = ["--only-binary=:all:", "--python-version=3.13"]
-    newest_torch = run([*pip, "index", "versions", *target, "torch"]).decode().splitlines()[0]
 
     def build(folder: Path) -> None:
         for limit in ([], ["cuda-toolkit<13.1"]):
             run([*pip, "download", "--no-cache-dir", *target, f"--dest={folder}", *_WHEELS, *limit])
 
-    return built("research-wheels", " ".join([newest_torch, *_WHEELS]), build)
+    return built("research-wheels", " ".join([time.strftime("%Y-%m"), *_WHEELS]), build)
 
 
 def image_with_docker() -> Path:
