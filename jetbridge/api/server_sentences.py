@@ -186,7 +186,9 @@ def _of_resting_servers(
     causes = {uuid: _cause(each, latest.get(uuid)) for uuid, each in facts.items()}
     refused = [each for each in servers if each.launched_at is None and _has_code(causes[each.uuid], NO_ROOM)]
     causes |= _present_shortages(services, context, refused) if refused else {}
-    return {uuid: _with_advice(cause, context, facts[uuid]) for uuid, cause in causes.items() if cause is not None}
+    return {
+        uuid: _with_advice(cause, context, facts[uuid], latest.get(uuid)) for uuid, cause in causes.items() if cause
+    }
 
 
 def _of_lost_cards(
@@ -232,7 +234,7 @@ def _cause(facts: Facts, action: Action | None) -> Sentence | None:
     return of_action(action, server)
 
 
-def _with_advice(cause: Sentence, context: RequestContext, facts: Facts) -> Sentence:
+def _with_advice(cause: Sentence, context: RequestContext, facts: Facts, action: Action | None) -> Sentence:
     server = facts.server
     if server.launched_at is None and facts.hold is None:
         cause = cause.with_fields(remedy="recreate")
@@ -241,8 +243,18 @@ def _with_advice(cause: Sentence, context: RequestContext, facts: Facts) -> Sent
     elif cause.code == "failed.device" and not server.is_released:  # a start would fail again
         cause = cause.with_fields(remedy="release_for_card")
     elif cause.remedy != "ask_admin" or (cause.family == "failed" and cause.code != "failed.disks"):
-        cause = cause.with_fields(remedy=_WAY_BACK[server.vm_state])
+        cause = cause.with_fields(remedy=_way_back(server, action))
     return followable(cause, facts, admission.caller_of(context, server))
+
+
+def _way_back(server: Server, action: Action | None) -> str:
+    """If the server's last turn was for a job that did not finish, a start would take a turn and run nothing."""
+    job = server.job
+    if action is None or job is None or job.ended_at is None or not job.is_unfinished:
+        return _WAY_BACK[server.vm_state]
+    was_jobs_turn = action.user_id == Eviction.JOB or action.start_time <= job.ended_at
+    takes_jobs = server.vm_state in (VmState.STOPPED, VmState.SHELVED_OFFLOADED)
+    return "run_again" if was_jobs_turn and takes_jobs else _WAY_BACK[server.vm_state]
 
 
 def _present_shortages(services: ApiServices, context: RequestContext, servers: list[Server]) -> dict[str, Sentence]:

@@ -137,6 +137,7 @@ def obstacle(overlap: Overlap, server: Server, unfinished: Sequence[Operation]) 
 
 _ACTION_OF_REMEDY = {remedy: name for name, remedy in REMEDY_OF_ACTION.items()} | {
     "recreate": "delete",
+    "run_again": "run-job",
     "stop_for_card": "stop",
     "release_for_card": "release",
 }

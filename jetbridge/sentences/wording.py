@@ -295,6 +295,7 @@ REMEDIES = {
         "jetbridge stop {holder:argument}",
     ),
     "start": Remedy("You can start it again.", "jetbridge start {server:argument}"),
+    "run_again": Remedy("You can submit its job again.", "jetbridge run {server:argument} -- COMMAND"),
     "start_without_gpus": Remedy(
         "You can start the server without its GPUs.", "jetbridge start {server:argument} --without-gpus"
     ),

@@ -30,6 +30,7 @@ ACTIONS = {
     "unpause": "unpause",
     "reboot": "hard-reboot",
     "recreate": "delete",
+    "run_again": "run-job",
     "stop_for_card": "stop",
     "release_for_card": "release",
 }

@@ -125,12 +125,32 @@ def test_a_time_limit_stops_the_server_instead_of_shelving_it_and_keeps_the_log(
     assert site.outcome(server) == ("interrupted", "time-limit")
     assert (site.status(server), site.codes(current=True)) == ("SHUTOFF", ["job.interrupted"])
     assert "simulated" in site.job(server)["log"]
+    assert advice(site, server) == "jetbridge run s -- COMMAND"
+
+    assert Guest(site.cloud, server).do("os-start") == "ACTIVE"
+    site.pass_time(minutes=61)
+    site.cloud.wait(server, "SHUTOFF", "SHELVED_OFFLOADED")
+    assert advice(site, server).split()[1] in ("start", "unshelve")
+
+
+def advice(site, server):
+    return site.ok("GET", f"/jetbridge/v1/servers/{server}", user="ana")["server"]["sentence"]["command"]
+
+
+def test_a_job_whose_background_work_was_ended_says_how_to_wait(site):
+    server = site.sleeping(GPU)
+    for line in ("left-work", "interrupted"):
+        print_result(site.console(server), site.job(server)["id"], line)
+    assert site.outcome(server) == ("interrupted", "left-work")
+    assert "End your script with `wait`" in site.job(server)["message"]
+    assert advice(site, server) == "jetbridge run s -- COMMAND"
 
 
 def test_a_preempted_job_does_not_return_to_the_queue(site):
     server = site.sleeping(GPU | PREEMPTIBLE)
     site.run(site.flavor(GPU), "bo")
     assert site.outcome(server) == ("interrupted", "preemption")
+    assert advice(site, server) == "jetbridge run s -- COMMAND"
     assert site.listed() == {}
 
 
