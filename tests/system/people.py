@@ -17,11 +17,11 @@ UNFINISHED = "SELECT 1 FROM builds WHERE state NOT IN ('done', 'failed')"
 class People(Site, Notices, Members):
     """``capsys`` and ``monkeypatch`` are the running test's."""
 
-    def user(self, *words, code=0, answers=None):
+    def user(self, *words, code=0, answers=None, **terminal):
         """Run `jetbridge user` as the admin."""
         for name, value in {"URL": self.cloud.url, "USER": "admin", "PASSWORD": "secret"}.items():
             self.monkeypatch.setenv(f"JETBRIDGE_{name}", value)
-        self.monkeypatch.setattr(sys, "stdin", io.StringIO() if answers is None else Terminal(answers))
+        self.monkeypatch.setattr(sys, "stdin", io.StringIO() if answers is None else Terminal(answers, **terminal))
         self.capsys.readouterr()
         result = run(["user", *words])
         output = Output(*self.capsys.readouterr())

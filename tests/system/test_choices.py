@@ -68,7 +68,7 @@ def test_a_flavors_maximum_and_an_admins_own_limit_win(site, typed):
     typed("allow extend 2d", "admin")
     bounded = site.run(site.flavor(limit("8h") | {"jetbridge:time_limit_max": "9h"}))
     limited = site.run(site.flavor(gpus(1)))
-    typed(f"deadline {limited} --limit 1h", "admin")
+    typed(f"deadline {limited} --limit 1h --yes", "admin")
     for server in (bounded, limited):
         assert "jetbridge allow" not in typed(f"deadline {server} --extend 2h", code=1)
 

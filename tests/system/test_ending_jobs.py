@@ -1,5 +1,6 @@
 """Whatever would end a job says so first, a drain can let it finish, and no advice is to stop it."""
 
+import io
 import json
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -93,6 +94,27 @@ def test_a_command_names_the_job_and_asks(site, monkeypatch, user, words):
     assert (job(site)["state"], site.view("train")["task_state"]) == ("running", None)
 
 
+@pytest.mark.parametrize("words", [["stop"], ["hosts", "drain"]], ids=" ".join)
+def test_a_script_needs_yes_to_end_someone_elses_job(site, words):
+    site.monkeypatch.setattr(sys, "stdin", io.StringIO())
+    code = run([*words[:-1], *site.words(words[-1], site.train if words == ["stop"] else "h1", user="admin")])
+    assert (code, "Add --yes" in site.capsys.readouterr().err) == (2, True)
+    assert (job(site)["state"], site.view("train")["task_state"]) == ("running", None)
+
+
+@pytest.mark.slow
+def test_a_job_that_begins_during_the_question_is_not_stopped(site, monkeypatch):
+    monkeypatch.setattr(type(sys.stdout), "isatty", lambda self: True, raising=False)
+    site.type("stop", "train", "--yes")
+
+    def submit():
+        site.ok("POST", f"/jetbridge/v1/servers/{site.train}/job", {"command": ["sleep", "1h"]}, user="ana")
+        site.cloud.until(lambda: job(site)["state"] == "running", "the job runs")
+
+    refused = site.type("stop", "train", user="ali", code=1, answers="y\n", meanwhile=submit)
+    assert ("has changed since the question" in refused.err, job(site)["state"]) == (True, "running")
+
+
 @pytest.mark.slow
 def test_a_script_is_told_and_not_asked(site):
     assert "This interrupts it" in site.type("stop", "train").err
@@ -104,7 +126,7 @@ def test_a_script_is_told_and_not_asked(site):
 
 @pytest.mark.slow
 def test_no_advice_is_to_stop_the_job(site):
-    texts = [*site.type("launch", "second", "--queue", "0", code=1), *site.type("release", "train", code=1)]
+    texts = [*site.type("launch", "second", "--queue", "0", code=1)]
     texts += site.type("launch", "train", "--jupyter")
     site.type("launch", "waiter", "--no-wait", user="bo")
     site.wait_queued(site.view("waiter", "bo")["id"])

@@ -58,9 +58,9 @@ def test_the_guest_runs_on_and_only_its_further_use_is_the_new_owners(site):
 
 
 def test_both_hear_of_an_admins_gift_and_a_warning_follows_the_server(site):
-    site.type("deadline", site.train, "--limit", "4m", user="admin")
+    site.type("deadline", site.train, "--limit", "4m", "--yes", user="admin")
     site.cloud.until(lambda: "stop_warning" in told(site, "ana"), "ana is warned")
-    assert json.loads(site.type("give", "train", "ali", "--json", user="admin").out)["user"] == "ali"
+    assert json.loads(site.type("give", "train", "ali", "--json", "--yes", user="admin").out)["user"] == "ali"
     for user in ("ana", "ali"):
         assert "An administrator gave the server to ali" in told(site, user)["given"]
         assert ("stop_warning" in told(site, user)) == (user == "ali")
@@ -78,7 +78,7 @@ def test_an_admin_passes_on_a_removed_users_server(site):
     site.type("give", "train", "eve")
     site.ok("DELETE", "/jetbridge/v1/users/eve")
     assert "Ask an administrator" in site.type("give", "train", "ana", code=1).err
-    site.type("give", "train", "ana", user="admin")
+    site.type("give", "train", "ana", "--yes", user="admin")
     assert site.view("train")["is_own"]
 
 

@@ -303,8 +303,8 @@ class TestTakenNames:
         for words in (["stop"], ["start"], ["delete", "--yes"]):
             site.type(*words, "train", user="admin")
         assert site.status(theirs) == "ACTIVE"
-        site.type("stop", theirs, user="admin")
-        site.type("start", "train", user="admin")  # as in earlier releases
+        site.type("stop", theirs, "--yes", user="admin")
+        site.type("start", "train", "--yes", user="admin")
 
 
 class TestTurns:

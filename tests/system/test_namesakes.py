@@ -77,9 +77,11 @@ def test_a_terminal_asks_before_a_namesake_is_added(site):
     assert "/invitation/" in invite(site, "kim", answers="y\n").out
 
 
-def test_a_script_goes_ahead_with_a_warning_and_a_notice_for_admins_only(site):
+def test_a_script_needs_yes_and_only_admins_get_a_notice(site):
     leave_with_a_server(site, "lou", "lou")
-    assert "would inherit 1 server" in invite(site, "lou", "--project", "vision").err
+    assert "Add --yes" in invite(site, "lou", "--project", "vision", code=2).err
+    assert "lou" not in [each["name"] for each in site.ok("GET", f"{OURS}/users")["users"]]
+    assert "would inherit 1 server" in invite(site, "lou", "--project", "vision", "--yes").err
     (notice,) = told(site, "lou")
     assert "has inherited 1 server, 1 SSH key and the usage history" in notice
     assert "`jetbridge user show lou`" in notice
@@ -97,7 +99,7 @@ def test_a_hand_edit_is_noticed_and_the_leavers_key_is_not_the_default(site):
 
 def test_a_project_without_members_is_inherited_but_a_team_is_only_joined(site):
     leave_with_a_server(site, "ned", "optics")
-    assert "Project optics was left without members" in invite(site, "oda", "--project", "optics").err
+    assert "Project optics was left without members" in invite(site, "oda", "--project", "optics", "--yes").err
     assert told(site, "oda") == ["Project optics was left without members, so the new user oda has inherited 1 server."]
     assert "inherit" not in invite(site, "pia", "--project", "optics", answers="").err
     assert told(site, "pia") == []

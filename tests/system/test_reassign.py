@@ -356,7 +356,7 @@ def test_admins_hear_of_a_leavers_gpu_at_the_removal_and_again_when_someone_wait
 
 
 @pytest.mark.slow
-def test_a_job_and_a_server_that_never_ran_are_refused_and_a_cancelled_reservation_names_its_servers(start):
+def test_a_job_is_refused_and_a_cancelled_reservation_names_its_servers(start):
     site = start()
     site.reserve(site.flavors["gpu.GPU"], "ana", name="deadline")
     theirs, job = site.server("theirs", "ali"), site.server("job", "ana")
@@ -369,13 +369,41 @@ def test_a_job_and_a_server_that_never_ran_are_refused_and_a_cancelled_reservati
 
     plan = site.plan("ana", code=1)
     assert f"`jetbridge stop {job}`" in plan["job"]["refusal"]
-    assert f"jetbridge delete {waiter}" in plan["waiter"]["refusal"]
+    assert "waiter" not in plan
     assert warnings(plan["deadline"]) == "Server theirs of ali runs in it, and is stopped."
     site.user("reassign", "ana", "--yes", code=1)
     site.wait_released(theirs)
     assert site.status(job) == "ACTIVE"
     site.type("stop", job, "--yes", user="admin")
-    assert "moved server job" in site.user("reassign", "ana", "--yes", code=1).err
+    told = site.user("reassign", "ana", "--yes").err
+    assert ("moved server job" in told, f"jetbridge delete {waiter}" in told) == (True, True)
+
+
+@pytest.mark.slow
+def test_a_job_that_is_submitted_during_the_question_is_not_stopped(start):
+    site = start()
+    train = site.server("train", "ana")
+    site.type("stop", "train")
+
+    def submit():
+        site.ok("POST", f"/jetbridge/v1/servers/{train}/job", {"command": ["sleep", "3600"]}, user="ana")
+        site.active(train)
+
+    told = site.user("reassign", "ana", "--to", "bo", code=1, answers="y\n", meanwhile=submit).err
+    assert ("has changed since the question" in told, "moved server" in told) == (True, False)
+    assert (site.status(train), site.view("train")["job"]["ended"]) == ("ACTIVE", False)
+
+
+@pytest.mark.slow
+def test_the_former_owner_is_told_and_a_leavers_failed_wait_is_no_error(start):
+    site = start()
+    site.server("train", "ana")
+    site.server("other", "bo")
+    waiter = site.join(site.flavors["gpu.GPU"], "ali", name="waiter", hints={"wait": "1h"})
+    site.user("remove", "ali")
+    site.cloud.wait(waiter, "ERROR")
+    for options in ((), ("--to", "ana")):
+        assert f"jetbridge delete {waiter}" in site.user("reassign", "ali", "--yes", *options).err
 
 
 @pytest.mark.slow

@@ -154,18 +154,18 @@ def test_a_colleagues_reservation_is_not_changed_unasked(site, enter):
     assert enter("reservation show {}", "paper", "ali", answer=None) == before
 
     shorten = "reservation change {} --shorten 10m"
-    for key, user, piped in (("paper", "ana", False), ("paper --yes", "ali", False), ("paper", "ali", True)):
+    for key, user, piped in (("paper", "ana", False), ("paper --yes", "ali", False), ("paper --yes", "ali", True)):
         code, text = enter(shorten, key, user, piped=piped)
         assert (code, "reservation paper belongs to ana" in text) == (0, user == "ali")
+    assert enter(shorten, "paper", "ali", piped=True)[0] == 2
     assert "cancelled reservation paper" in enter("reservation delete {}", "paper", "ali", answer="y\n")[1]
 
 
-def test_a_yes_or_a_script_changes_another_projects_server(site, enter):
+def test_an_answer_or_the_option_yes_changes_another_projects_server(site, enter):
     for key, answer in (
         ("train", "y\n"),
-        ("train", None),
         (site.train, "y\n"),
-        (site.train, None),
+        (f"{site.train} --yes", None),
         ("train --yes", ""),
     ):
         before = disk_gb(site, site.train)
@@ -198,12 +198,14 @@ def test_yes_skips_the_question_of_every_command(site, enter):
     for command in [*CHANGING, "stop {}", "delete {}"]:
         _, text = enter(command, "failed --yes", "ali")
         assert (OWNER in text, QUESTION in text) == (True, False), (command, text)
+    assert "Only its owner or an administrator may" in text, "a colleague cannot delete it"
+    assert enter("delete {}", "failed --yes", "ana")[0] == 0
     site.cloud.wait_gone(failed)
 
 
-def test_a_script_that_captures_the_output_is_not_asked(enter):
+def test_a_script_that_captures_the_output_needs_yes(enter):
     code, text = enter("stop {}", "train", "ali", piped=True)
-    assert (code, OWNER in text, QUESTION in text) == (0, True, False), text
+    assert (code, OWNER in text, QUESTION in text, "--yes" in text) == (2, True, False, True), text
 
 
 def test_the_own_server_needs_no_question(enter):
@@ -279,10 +281,10 @@ def test_a_deleted_server_of_the_own_project_is_explained_first(site, enter):
 
 def test_advice_about_another_projects_server_gives_its_id(site, enter):
     holder = site.view("holder", "bo")["id"]
-    assert f"`jetbridge stop {holder}`" in enter("change-flavor {} gpu.GPU", "holder", answer=None)[1]
+    assert f"`jetbridge stop {holder}`" in enter("change-flavor {} gpu.GPU --yes", "holder", answer=None)[1]
     assert "`jetbridge stop holder`" in enter("change-flavor {} gpu.GPU", "holder", "bo")[1]
-    assert f"`jetbridge start {site.train}" in enter("start {} --queue 0", "train", answer=None)[1]
-    assert f"`jetbridge start {site.train}`" in enter("change-flavor {} gpu.GPU", "train", answer=None)[1]
+    assert f"`jetbridge start {site.train}" in enter("start {} --queue 0 --yes", "train", answer=None)[1]
+    assert f"`jetbridge start {site.train}`" in enter("change-flavor {} gpu.GPU --yes", "train", answer=None)[1]
 
 
 @pytest.mark.slow

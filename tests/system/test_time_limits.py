@@ -303,7 +303,18 @@ def test_an_admins_limit_replaces_a_shorter_one_of_the_flavor_and_its_removal_le
 
 def test_the_command_sets_and_removes_a_servers_own_limit(teams):
     server = teams.boot("one")["id"]
-    command = ["deadline", server, "--url", teams.cloud.url, "--user", "admin", "--password", "secret", "--limit"]
+    command = [
+        "deadline",
+        server,
+        "--url",
+        teams.cloud.url,
+        "--user",
+        "admin",
+        "--password",
+        "secret",
+        "--yes",
+        "--limit",
+    ]
     assert (run([*command, "2d"]), hours_left(teams, server)) == (0, 48)
     assert (run([*command, "none"]), hours_left(teams, server)) == (0, None)
     assert status_after_hours(teams, server, 50) == "ACTIVE"

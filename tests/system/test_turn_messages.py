@@ -42,7 +42,7 @@ def test_an_admin_can_limit_a_server_whose_unshelve_waits(machine):
     colleague = machine.run(machine.generated, "bo")
     machine.command("start", "train", "--queue", "2h", "--no-wait")
     machine.wait_queued(server)
-    machine.command("deadline", server, "--limit", "3h", user="admin")
+    machine.command("deadline", server, "--limit", "3h", "--yes", user="admin")
     machine.remove(colleague)
     machine.running(server)
     assert machine.ok("GET", f"/jetbridge/v1/servers/{server}/deadline")["seconds_left"] == pytest.approx(

@@ -49,7 +49,7 @@ def test_the_forecast_follows_each_change_at_once(machine):
     machine.remove(first)
     before = machine.listed()[second]
     assert before["position"] == 1
-    machine.command("deadline", holder, "--limit", "10m", user="admin")
+    machine.command("deadline", holder, "--limit", "10m", "--yes", user="admin")
     sooner = parse_time(before["expected_start"]) - parse_time(machine.listed()[second]["expected_start"])
     assert round(sooner.total_seconds() / 60) == 50
     [(service,)] = machine.cloud.sql("SELECT uuid FROM services WHERE host = 'h1'")

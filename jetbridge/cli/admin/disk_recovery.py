@@ -124,7 +124,7 @@ class Recovery:
     def _ask_about_job(self, server_id: str | None) -> None:
         """The server's present guest is shut down."""
         for server in own_servers.shown(self.client, [server_id] if server_id else []):
-            own_servers.require_job_consent(server, yes=self.yes or self.dry_run)
+            own_servers.require_job_consent(self.client, server, yes=self.yes or self.dry_run)
 
     def _print(self, text: str) -> None:
         if not self.quiet:

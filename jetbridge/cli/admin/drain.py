@@ -11,12 +11,13 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from jetbridge.cli.shared import completion, watch
+from jetbridge.cli.shared import completion, own_servers, watch
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
 from jetbridge.cli.shared.owner_column import print_with_owners
 from jetbridge.cli.shared.progress import progress_bar
+from jetbridge.cli.shared.prompts import no_terminal
 from jetbridge.cli.shared.server_states import shown_states
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.api import Client
@@ -118,7 +119,7 @@ def _run(
         if not as_json:
             _print_plan(client, plan, wait_for_jobs)
         jobs = _jobs_to_interrupt(plan, wait_for_jobs)
-        _confirm(plan, jobs, yes=yes)
+        _confirm(client, plan, jobs, yes=yes)
         # No other server is restarted, and no other job is interrupted.
         moves = {server["id"]: server["destination"] for server in plan["servers"] if server["destination"]}
         # A cancellation that overtook this request would find nothing to cancel, so Ctrl-C waits for the response.
@@ -143,15 +144,34 @@ def _jobs_to_interrupt(plan: DrainPlan, wait_for_jobs: bool) -> list[str]:
     return [server["job_id"] for server in plan["servers"] if server["job_id"] and server["destination"]]
 
 
-def _confirm(plan: DrainPlan, jobs: list[str], *, yes: bool) -> None:
+def _confirm(client: Client, plan: DrainPlan, jobs: list[str], *, yes: bool) -> None:
     effects = [f"Disable {plan['host']}"]
     if restarts := sum(server["restarts"] for server in plan["servers"]):
         effects.append(f"restart {counted(restarts, 'server')}")
     if jobs:
         warn(f"the drain interrupts {counted(len(jobs), 'running job')}. With --wait-for-jobs, it lets jobs end first")
         effects.append(f"interrupt {counted(len(jobs), 'job')}")
-    if sys.stdin.isatty() and not yes:
-        typer.confirm(f"{' and '.join(effects)}?", abort=True, err=True)
+    if not yes:
+        _ask(client, plan, f"{' and '.join(effects)}?")
+
+
+def _ask(client: Client, plan: DrainPlan, question: str) -> None:
+    moving = [server for server in plan["servers"] if server["destination"]]
+    if not sys.stdin.isatty():
+        if not all(server["is_own"] for server in own_servers.shown(client, [server["id"] for server in moving])):
+            raise no_terminal("the drain would move other people's servers, and nothing was changed")
+        return
+    typer.confirm(question, abort=True, err=True)
+    _require_still_off(client, plan["host"], {server["id"] for server in moving if not server["restarts"]})
+
+
+def _require_still_off(client: Client, host: str, were_off: set[str]) -> None:
+    """The service itself leaves out new servers, and waits for new jobs."""
+    for server in client.drains.plan(host)["servers"] if were_off else ():
+        if server["restarts"] and server["id"] in were_off:
+            raise CliError(
+                f"nothing was changed, because server {cell(server['name'])} has started since the question. Repeat the command"
+            )
 
 
 def _report_end(client: Client, host: str, drain: DrainView, as_json: bool) -> None:

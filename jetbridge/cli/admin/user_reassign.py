@@ -57,15 +57,18 @@ def reassign(
     if as_json:
         print_json({**plan, "changes": [{**each, "done": each["id"] in done} for each in plan["changes"]]})
     if not dry_run:
-        _note_what_is_left(plan, to)
+        _note_what_is_left(plan, to, done)
     if any(each["refusal"] for each in plan["changes"]):
         raise typer.Exit(FAILURE)
 
 
 def _confirm_and_carry_out(client: Client, name: str, to: str | None, plan: ReassignmentPlan, yes: bool) -> list[str]:
     """Return the IDs of the changes that were made."""
-    if possible := [each for each in plan["changes"] if each["refusal"] is None]:
+    possible = [each for each in plan["changes"] if each["refusal"] is None]
+    if possible and not yes:
         confirm(yes, "nothing was changed")
+        if client.users.reassignment(name, to)["changes"] != plan["changes"]:
+            raise CliError("nothing was changed, because the plan has changed since the question. Repeat the command")
     watch.outlast_outages(client)
     return [each["id"] for each in possible if _attempt(client, name, to, each)]
 
@@ -103,27 +106,44 @@ def _label(change: ReassignmentChange) -> str:
 def _attempt(client: Client, name: str, to: str | None, change: ReassignmentChange) -> bool:
     """Make one change, and return whether that has succeeded. A failure becomes its ``refusal``."""
     try:
-        _carry_out(client, name, to, change)
+        is_made = _carry_out(client, name, to, change)
     except CliError as error:
         change["refusal"] = text_of(error)
         warn(cell(f"{_label(change)}: {change['refusal']}"))
         return False
-    watch.tell(f"{_DONE[change['action']]} {_label(change)}{_destination(change)}")
-    return True
+    if is_made:
+        watch.tell(f"{_DONE[change['action']]} {_label(change)}{_destination(change)}")
+    else:
+        note(cell(f"{_label(change)} is no longer in the plan, and was left as it is"))
+    return is_made
 
 
-def _carry_out(client: Client, name: str, to: str | None, change: ReassignmentChange) -> None:
+def _carry_out(client: Client, name: str, to: str | None, change: ReassignmentChange) -> bool:
+    """Return False if someone else has made the change needless."""
     if change["action"] == "cancel":
         try:
             client.reservations.delete(change["id"])
         except CliError as error:
             if error.code != NOT_FOUND:  # the move of its server has cancelled it
                 raise
-        return
+        return True
+    if not _is_still_planned(client, name, to, change):
+        return False
     if change["kind"] == "server" and change["action"] != "give":
         _stop(client, change["id"])
-    if change["action"] != "stop":
-        client.users.reassign(name, change["id"], to)
+    return change["action"] == "stop" or client.users.reassign(name, change["id"], to)
+
+
+def _is_still_planned(client: Client, name: str, to: str | None, change: ReassignmentChange) -> bool:
+    """Raise if the change is refused or different by now. Each earlier one may have waited minutes for a guest."""
+    present = {each["id"]: each for each in client.users.reassignment(name, to)["changes"]}.get(change["id"])
+    if present is None:
+        return False
+    if present["refusal"]:
+        raise CliError(present["refusal"])
+    if (present["action"], _destination(present)) != (change["action"], _destination(change)):
+        raise CliError(f"its change is now to {_intent(present)}, which was not confirmed")
+    return True
 
 
 def _stop(client: Client, uuid: str) -> None:
@@ -134,8 +154,8 @@ def _stop(client: Client, uuid: str) -> None:
     watcher.release(watcher.shut_down(server))
 
 
-def _note_what_is_left(plan: ReassignmentPlan, to: str | None) -> None:
-    if any(each["action"] == "move" and each["kind"] == "server" and not each["refusal"] for each in plan["changes"]):
+def _note_what_is_left(plan: ReassignmentPlan, to: str | None, done: list[str]) -> None:
+    if any(each["action"] == "move" and each["kind"] == "server" and each["id"] in done for each in plan["changes"]):
         note("the moved servers are stopped. Their owner starts them with `jetbridge start NAME`")
     if any(each["refusal"] for each in plan["changes"]):
         note("some changes were not made. Repeat this command when you have removed the causes")

@@ -14,7 +14,7 @@ from jetbridge.cli.admin import user_reassign, user_show
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import ConfigFile, Json, StateDir
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
-from jetbridge.cli.shared.prompts import agrees, read_password
+from jetbridge.cli.shared.prompts import consents, read_password
 from jetbridge.cli.shared.times import local_time, table_time
 from jetbridge.client.locations import clouds_to_query, selected_cloud
 from jetbridge.errors import Invalid
@@ -57,7 +57,7 @@ def add(
 ) -> None:
     """Add a user. Without --invite, the password is prompted for, or read from standard input.
 
-    A user with a removed user's name inherits what that one has left. On a terminal, you are asked first.
+    A user with a removed user's name inherits what that one has left. You are asked first, and a script needs --yes.
 
     [bold]Examples[/bold]
 
@@ -88,14 +88,13 @@ def add(
 def _ask_about_inheritance(
     inheritance: Callable[[str, str], str | None], name: str, project: str, *, yes: bool
 ) -> None:
-    """Scripts go ahead, as they always have."""
     try:
         warning = inheritance(name, project)
     except CliError:  # the addition itself reports the error
         return
     if warning:
         warn(cell(warning))
-        if not agrees(f"Add {cell(name)} anyway?", yes, default=False):
+        if not consents(f"Add {cell(name)} anyway?", yes, f"{cell(name)} was not added"):
             advice = "To inherit nothing, choose an unused name, and a project that is new or has members"
             raise CliError(f"{cell(name)} was not added. {advice}")
 

@@ -36,7 +36,7 @@ def give(
     before = find(client, server, Others.CHANGE, yes=True)
     if not yes and not before["is_own"]:
         client.servers.possible_owners(before["id"])  # refuses a colleague before the question
-        ask_to_continue(f"{cell(before['user'])}'s server")
+        ask_to_continue(client, f"{cell(before['user'])}'s server", [before])
     owner = client.servers.give(before["id"], member)
     name, user = cell(before["name"]), cell(owner["name"])
     if as_json:

@@ -243,9 +243,10 @@ def _require_consent(client: Client, view: ReservationView, servers: list[str], 
         return
     owner = cell(_owner(client, view))
     note(f"reservation {cell(view['name'] or view['id'])} belongs to {owner}")
+    affected = own_servers.shown(client, servers)
     own_servers.require_consent(client, servers, yes=True, job_effect=_AT_THE_END)
     if not yes:
-        own_servers.ask_to_continue(f"{owner}'s reservation")
+        own_servers.ask_to_continue(client, f"{owner}'s reservation", affected)
 
 
 def _start(text: str) -> str:

@@ -184,7 +184,7 @@ def _tell_next_steps(client: Client, started: ServerDetail, argument: str) -> No
 
 def _prepare_restart(client: Client, failed: ServerView, action: dict[str, Any], *, yes: bool) -> None:
     """The guest of a server in ERROR may still run, even a job."""
-    own_servers.require_job_consent(failed, yes=yes)
+    own_servers.require_job_consent(client, failed, yes=yes)
     if "reboot" not in action:
         run_action(client, failed["id"], {"os-stop": None}, None)
 

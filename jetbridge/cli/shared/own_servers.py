@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import shlex
 import sys
+from collections.abc import Sequence
 from enum import Enum, auto
 from typing import TYPE_CHECKING, Annotated, Any, NamedTuple
 
@@ -13,6 +14,7 @@ import typer
 from jetbridge.cli.shared import completion, running_jobs
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, CliError
 from jetbridge.cli.shared.output import cell, note
+from jetbridge.cli.shared.prompts import no_terminal
 from jetbridge.cli.shared.running_jobs import NO_EFFECT, JobEffect
 from jetbridge.cli.shared.times import local_time
 
@@ -30,7 +32,8 @@ Server = Annotated[
     str, typer.Argument(help="Id or name of the server.", metavar="SERVER", autocompletion=completion.servers)
 ]
 Yes = Annotated[
-    bool, typer.Option("--yes", "-y", help="Do not ask before changing someone else's server, or ending a job.")
+    bool,
+    typer.Option("--yes", "-y", help="Do not ask before ending a job. A script needs this for someone else's server."),
 ]
 
 _ID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
@@ -44,7 +47,7 @@ class Others(Enum):
     READ = auto()
     """If only another project has the name, name that server's owner."""
     CHANGE = auto()
-    """Name the owner, also of a colleague's server or of an ID, and ask on a terminal."""
+    """Name the owner, also of a colleague's server or of an ID, and ask. Without a terminal, that needs --yes."""
     INTERRUPT = auto()
     """Like ``REFUSE`` for another project's name, and otherwise like ``CHANGE``."""
 
@@ -94,19 +97,45 @@ def require_consent(client: Client, uuids: list[str], *, yes: bool, job_effect: 
     subject = "those servers"
     if len(affected) == 1:
         subject = f"{cell(theirs[0]['user'])}'s server" if theirs else f"server {cell(found[0]['name'])}"
-    ask_to_continue(f"{subject}, although a job runs" if ends_job else subject)
+    subject = f"{subject}, although a job runs" if ends_job else subject
+    ask_to_continue(client, subject, found, is_own=not theirs)
 
 
-def require_job_consent(server: ServerView, *, yes: bool) -> None:
+def require_job_consent(client: Client, server: ServerView, *, yes: bool) -> None:
     """Ask before a job ends, in a command that has already named the server's owner."""
     if running_jobs.announce([server]) and not yes:
-        ask_to_continue(f"server {cell(server['name'])}, although a job runs")
+        ask_to_continue(
+            client, f"server {cell(server['name'])}, although a job runs", [server], is_own=server["is_own"]
+        )
 
 
-def ask_to_continue(subject: str) -> None:
+def ask_to_continue(client: Client, subject: str, servers: Sequence[ServerView], *, is_own: bool = False) -> None:
+    """Ask before these servers are changed. Without a terminal, go on only if all that is at stake ``is_own``."""
     # A script that captures the output may still have the terminal as its input.
-    if sys.stdin.isatty() and sys.stdout.isatty() and not typer.confirm(f"Continue with {subject}?"):
+    if not (sys.stdin.isatty() and sys.stdout.isatty()):
+        if is_own:
+            return
+        raise no_terminal("nothing was changed")
+    if not typer.confirm(f"Continue with {subject}?"):
         raise CliError("nothing was changed")
+    require_unchanged(client, servers)
+
+
+def require_unchanged(client: Client, confirmed: Sequence[ServerView]) -> None:
+    """Raise if a server has got another owner, job or state while the user thought about a question."""
+    before = {server["id"]: _at_stake(server) for server in confirmed}
+    for server in shown(client, list(before)):
+        if _at_stake(server) != before[server["id"]]:
+            raise CliError(
+                f"nothing was changed, because the owner, job or state of server {cell(server['name'])} has changed"
+                " since the question. Repeat the command"
+            )
+
+
+def _at_stake(server: ServerView) -> tuple[object, ...]:
+    job = server["job"]
+    open_job = (job["id"], job["state"] == "queued") if job and not job["ended"] else None
+    return server["user_id"], server["project_id"], server["vm_state"], open_job
 
 
 def look_up(client: Client, key: str, others: Others, deleted_too: bool = False) -> Resolved:

@@ -46,10 +46,21 @@ def read_pasted(prompt: str, parse: Callable[[str], T]) -> T:
 def confirm(yes: bool, otherwise: str, question: str = "Continue?") -> None:
     """Exit with the message ``otherwise`` unless the user agrees."""
     if not yes and not sys.stdin.isatty():
-        raise CliError(f"{otherwise}: there is no terminal to confirm on. Add --yes", USAGE)
+        raise no_terminal(otherwise)
     if not yes and not typer.confirm(f"\n{question}"):
         note(otherwise)
         raise typer.Exit(1)
+
+
+def consents(question: str, yes: bool, otherwise: str) -> bool:
+    """Ask about someone else's work, data or access. Without a terminal, exit with ``otherwise`` unless ``yes``."""
+    if not yes and not sys.stdin.isatty():
+        raise no_terminal(otherwise)
+    return yes or typer.confirm(question, err=True)
+
+
+def no_terminal(otherwise: str) -> CliError:
+    return CliError(f"{otherwise}: there is no terminal to confirm on. Add --yes", USAGE)
 
 
 def agrees(question: str, yes: bool = False, *, default: bool = True) -> bool:

@@ -14,7 +14,7 @@ from jetbridge.identity.resources import People, Resources
 from jetbridge.model.image import Image, ImageStatus, Visibility
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.reservation import Reservation
-from jetbridge.model.server import Server
+from jetbridge.model.server import Server, VmState
 from jetbridge.views.reassignment import ChangeAction, ChangeKind
 
 
@@ -73,10 +73,17 @@ def _with_free_names(conn: Connection, planned: list[Change], owner: str, to: Ow
 
 def _servers_and_volumes(conn: Connection, owned: Resources, to: Owner) -> list[Change]:
     stored = {each.id: each for each in volumes.all_without_metadata(conn)}
-    moved = [_server(conn, each, to, stored) for each in owned.servers if _owner_of(each) != to]
+    moved = [
+        _server(conn, each, to, stored) for each in owned.servers if _owner_of(each) != to and not was_never_built(each)
+    ]
     carried = {volume.id for change in moved for volume in change.volumes}
     others = [each for each in owned.volumes if each.id not in carried and _owner_of(each) != to]
     return [*moved, *_volumes(conn, others, to, stored)]
+
+
+def was_never_built(server: Server) -> bool:
+    """Such a server has nothing to pass on. A removal leaves one behind if it cancels a new server's wait."""
+    return server.launched_at is None and server.vm_state is VmState.ERROR
 
 
 def is_usable_by(image: Image, project_id: str) -> bool:

@@ -72,11 +72,17 @@ def plan(key: Line, call: ComputeCall, to: Name | None = None) -> ReassignmentPl
             for each in found.changes
         ]
     has_guests = any(each.server and each.to for each in planned.values())
+    warnings = [_KEYS_STAY] if has_guests else []
+    warnings += [
+        f"Server {each.display_name} was never built, and is left out. `jetbridge delete {each.uuid}` removes it."
+        for each in found.owned.servers
+        if changes.was_never_built(each)
+    ]
     return {
         "user": found.owned.name,
         "is_removed": found.owned.user_id not in found.people.users,
         "changes": views,
-        "warnings": [_KEYS_STAY] if has_guests else [],
+        "warnings": warnings,
     }
 
 

@@ -12,7 +12,7 @@ from jetbridge.cli.machine.backups.options import Location, PasswordFile, Root, 
 from jetbridge.cli.shared.failures import FAILURE, USAGE, CliError
 from jetbridge.cli.shared.options import Json, Password, User
 from jetbridge.cli.shared.output import cell, note, print_json
-from jetbridge.cli.shared.prompts import agrees
+from jetbridge.cli.shared.prompts import agrees, consents
 from jetbridge.cli.shared.times import local_time
 from jetbridge.client.locations import SYSTEM
 
@@ -124,12 +124,19 @@ def _restore_one(
     note(
         f"restoring the backup of {local_time(chosen.time)}, which holds {subject} of project {cell(present['project'])}"
     )
-    if key != subject and not agrees("Continue with that backup?", yes, default=False):  # a name can be any project's
+    if key != subject and not _agrees_to(client, present, yes):  # a name can be any project's
         raise CliError("nothing was restored")
     options = {**owner, **options, "restore": "true", "origin": subject}
     with source.reading(chosen) as chunks:
         check_import(client, options, head := b"".join(islice(chunks, 2)))  # long enough for any manifest
         send_import(client, options, chosen.stored_size, chain([head], chunks), as_json=as_json)
+
+
+def _agrees_to(client: Client, owner: PresentOwner, yes: bool) -> bool:
+    question = "Continue with that backup?"
+    if owner["user_id"] == client.console.session()["user_id"]:
+        return agrees(question, yes, default=False)
+    return consents(question, yes, "the backup is someone else's, and nothing was restored")
 
 
 def _present_owner(client: Client, subject: str, newest: Snapshot) -> PresentOwner:
