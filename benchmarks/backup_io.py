@@ -98,7 +98,9 @@ def measure(cloud: RealCloud, meter: Meter, data_mb: int) -> dict[str, Any]:
     run(*restic, "init", RESTIC_PASSWORD="benchmark")
     with meter.measuring(data) as alone:
         run(*restic, "backup", file, RESTIC_PASSWORD="benchmark", TMPDIR=str(temporary))
-    backups("setup", cloud.folder / "repository", "--state-dir", cloud.state, "--check-days", "0")
+    (password := cloud.folder / "password").write_text("benchmark")
+    options = ("--state-dir", cloud.state, "--check-days", "0", "--password-file", password, "--same-disk")
+    backups("setup", cloud.folder / "repository", *options)
     rows = {"restic_alone": alone, "running": night()}
     guest.do("os-stop")
     rows |= {"stopped": night(), "unchanged": night()}

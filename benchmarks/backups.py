@@ -65,7 +65,8 @@ def measure(cloud: RealCloud, data_mb: int, pieces_kb: list[int], *, running: bo
     make_disk(made := root / "made/disk", data_mb)
     subprocess.run(["qemu-io", "-c", "write -z 0 512", made], check=True, capture_output=True)  # nothing to boot
     made.replace(disk)
-    backups("setup", root / "repository", "--state-dir", cloud.state)
+    (password := root / "password").write_text("benchmark")
+    backups("setup", root / "repository", "--state-dir", cloud.state, "--password-file", password, "--same-disk")
     rows, first = [], night()
     for piece_kb in pieces_kb:
         # Tagged otherwise, the earlier snapshots escape the retention, which keeps only one for each day.

@@ -29,6 +29,7 @@ from jetbridge.db import (
     notices,
     queue,
     reservations,
+    routed,
     servers,
     unused_reservations,
 )
@@ -110,6 +111,8 @@ class FaultWatch:
             Kind.DISK_LOW: self._low_disks,
             Kind.CERTIFICATE_EXPIRING: self._expiring_certificate,
             Kind.BACKUP_FAILED: self._failed_backup,
+            Kind.BACKUP_ON_OWN_DISK: self._backup_on_own_disk,
+            Kind.NETWORK_UNFILTERED: _unfiltered_network,
         }
         now = utcnow()
         places = self._ask_for_forecast() if Kind.DEVICES_KEPT in kinds or Kind.RESERVATION_UNUSED in kinds else []
@@ -243,6 +246,16 @@ class FaultWatch:
             yield Fault("backup", Sentence.of("fault.backup_failed", detail=" ".join(error.split()).rstrip(".")))
         elif summary["overdue"]["count"]:
             yield Fault("backup", Sentence.of("fault.backup_missed", hours=summary["recent_hours"]))
+
+    def _backup_on_own_disk(self, conn: Connection) -> Iterator[Fault]:
+        notes = self.services.backup_notes
+        if notes and notes.folder_on_own_disk() and (folder := backups.summary(conn, notes)["on_own_disk"]):
+            yield Fault("backup", Sentence.of("fault.backup_on_own_disk", folder=folder))
+
+
+def _unfiltered_network(conn: Connection) -> Iterator[Fault]:
+    if obstacle := routed.adoption_obstacle(conn):
+        yield Fault("network", Sentence.of("fault.network_unfiltered", detail=obstacle))
 
 
 def _lost_cards(conn: Connection) -> Iterator[Fault]:

@@ -282,6 +282,7 @@ class ComputeAgent:
             "domain_xml": self._domain_xml,
             "update_resources": self._update_resources,
             "scan": self._scan,
+            "check_network": self._check_network,
             "join_network": self._join_network,
             "uptime": lambda context, payload: queries.uptime_message(self.host),
             "clean_device": self._clean_device,
@@ -390,6 +391,11 @@ class ComputeAgent:
         restored_guests.record_volumes(self.host, store.view(self.host))
         self._run_in_background(self._run_follow_ups)
         return {}
+
+    def _check_network(self, context: RequestContext, payload: payloads.Empty) -> replies.HostRoutes:
+        """Say whether the host could serve the routed network, and list the subnets that it uses."""
+        routing = self.host.connection.routing
+        return {"subnets": list(routing.facts().subnets), "problem": "; ".join(routing.obstacles()) or None}
 
     def _join_network(self, context: RequestContext, payload: payloads.Empty) -> replies.HostRoutes:
         """Set up the routed network now, if there is one, and list the subnets that the host uses otherwise."""

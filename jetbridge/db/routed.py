@@ -9,7 +9,7 @@ from sqlalchemy.engine import Connection
 
 from jetbridge.db import locks
 from jetbridge.db.codec import to_row
-from jetbridge.db.tables import destinations, networks, routed_changes, routed_network
+from jetbridge.db.tables import destinations, networks, pending_adoption, routed_changes, routed_network
 from jetbridge.errors import Conflict
 from jetbridge.model.routed import (
     DEFAULT_MTU,
@@ -53,7 +53,22 @@ def create(conn: Connection, cidr: str, *, mtu: int = DEFAULT_MTU) -> RoutedNetw
     conn.execute(networks.update().where(networks.c.id == LIBVIRT_DEFAULT_ID).values(shared=False))
     conn.execute(routed_network.insert().values(id=NETWORK_ID, cidr=cidr, mtu=mtu, revision=0))
     conn.execute(destinations.insert(), [to_row(destinations, each) for each in DEFAULT_DESTINATIONS])
+    conn.execute(pending_adoption.delete())
     return RoutedNetwork(cidr, mtu)
+
+
+def is_adoption_pending(conn: Connection) -> bool:
+    """Return whether an upgrade has asked for the routed network, and that does not exist yet."""
+    return conn.scalar(sa.select(pending_adoption.c.id)) is not None and get(conn) is None
+
+
+def adoption_obstacle(conn: Connection) -> str | None:
+    obstacle: str | None = conn.scalar(sa.select(pending_adoption.c.obstacle))
+    return obstacle if obstacle and get(conn) is None else None
+
+
+def set_adoption_obstacle(conn: Connection, obstacle: str | None) -> None:
+    conn.execute(pending_adoption.update().values(obstacle=obstacle))
 
 
 def renumber(conn: Connection, cidr: str) -> None:

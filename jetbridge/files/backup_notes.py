@@ -1,6 +1,6 @@
-"""The two files that the nightly backup, which runs as root, leaves in the state folder for the API.
+"""The files that the nightly backup, which runs as root, leaves in the state folder for the API.
 
-Neither is in the database. The backup writes them while the service is down, and a restore does not set them back.
+None is in the database. The backup writes them while the service is down, and a restore does not set them back.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from pathlib import Path
 
 USER = "jetbridge-backup"
 """The name that goes with the nightly backup's credential."""
-_DIGEST, _FAILURE = "backup-credential.sha256", "backup-failure"
+_DIGEST, _FAILURE, _OWN_DISK = "backup-credential.sha256", "backup-failure", "backup-on-own-disk"
 
 
 @dataclass(frozen=True)
@@ -34,10 +34,20 @@ class BackupNotes:
         return self._read(_FAILURE).decode(errors="replace") or None
 
     def store_failure(self, text: str | None) -> None:
+        self._store(_FAILURE, text)
+
+    def folder_on_own_disk(self) -> str | None:
+        """Return the repository's folder, if it was last found on the state's file system without consent."""
+        return self._read(_OWN_DISK).decode(errors="replace") or None
+
+    def store_folder_on_own_disk(self, folder: str | None) -> None:
+        self._store(_OWN_DISK, folder)
+
+    def _store(self, name: str, text: str | None) -> None:
         if text is None:
-            (self.state / _FAILURE).unlink(missing_ok=True)
+            (self.state / name).unlink(missing_ok=True)
         else:
-            self._write(_FAILURE, text.encode(errors="replace"))
+            self._write(name, text.encode(errors="replace"))
 
     def _read(self, name: str) -> bytes:
         try:

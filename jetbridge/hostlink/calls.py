@@ -111,6 +111,7 @@ _REPLY_LIMIT_OVERRIDES = {
     "connection.domain_capabilities": 1 << 20,
     "connection.networks": 256 << 10,
     "routing.facts": 256 << 10,
+    "routing.obstacles": 4 << 10,
     "routing.problems": 256 << 10,
     "routing.refusals": 1 << 20,
     "disks.facts": 1 << 20,

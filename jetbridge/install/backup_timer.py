@@ -54,7 +54,10 @@ WantedBy=timers.target
 
 
 class Schedule(BaseModel):
-    """``environment`` has the variables with which restic logs in to remote storage."""
+    """``environment`` has the variables with which restic logs in to remote storage.
+
+    ``accepted_on_own_disk`` is the repository of which the admin knows that it shares the state's file system.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -69,6 +72,7 @@ class Schedule(BaseModel):
     prune: bool = True
     check_days: int = CHECK_DAYS
     timeout: int = TIMEOUT_SECONDS
+    accepted_on_own_disk: str | None = None
 
     def keeping_as_much_as(self, other: Schedule) -> Schedule:
         counts = {key: max(value, getattr(other, key)) for key, value in self if key.startswith("keep_")}
@@ -152,7 +156,11 @@ class BackupTimer:
                     machine.systemctl("daemon-reload")
 
     def store_schedule(self, schedule: Schedule) -> None:
-        _write(PlannedFile(self.schedule_file, schedule.model_dump_json(indent=1) + "\n", 0o600, "the schedule"))
+        _write(
+            PlannedFile(
+                self.schedule_file, schedule.model_dump_json(indent=1, exclude_none=True) + "\n", 0o600, "the schedule"
+            )
+        )
 
     def require_free_names(self) -> None:
         if not self.units() and os.path.lexists(service := self.root / UNITS / SERVICE):

@@ -54,6 +54,8 @@ class Kind(enum.StrEnum):
     CARD_LOST = "card_lost"
     CARD_ERRORS = "card_errors"
     BACKUP_FAILED = "backup_failed"
+    BACKUP_ON_OWN_DISK = "backup_on_own_disk"
+    NETWORK_UNFILTERED = "network_unfiltered"
     CHANNEL_FAILING = "channel_failing"
     DISK_LOW = "disk_low"
     CERTIFICATE_EXPIRING = "certificate_expiring"
@@ -110,6 +112,8 @@ FAULT_CHECK_SECONDS = {
     Kind.CHANNEL_FAILING: 60,
     Kind.DISK_LOW: 60,
     Kind.CERTIFICATE_EXPIRING: 60,
+    Kind.BACKUP_ON_OWN_DISK: 60,
+    Kind.NETWORK_UNFILTERED: 60,
     Kind.GPUS_LEFT: 60,
     Kind.LEFT_GPU_WANTED: 60,
     Kind.RESERVATION_UNUSED: 60,
@@ -154,6 +158,8 @@ _TITLES = {
     Kind.CARD_LOST: "Card {} is lost",
     Kind.CARD_ERRORS: "Card {} has had errors",
     Kind.BACKUP_FAILED: "The nightly backup has failed",
+    Kind.BACKUP_ON_OWN_DISK: "The backups are on the disk that they protect",
+    Kind.NETWORK_UNFILTERED: "New servers get an unfiltered network",
     Kind.CHANNEL_FAILING: "Channel {} cannot send notices",
     Kind.DISK_LOW: "A disk of {} is nearly full",
     Kind.CERTIFICATE_EXPIRING: "The certificate of {} must be renewed",

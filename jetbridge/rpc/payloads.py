@@ -321,6 +321,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "recover_volume": Method(RecoverVolume),
         "update_resources": Method(Empty),
         "scan": Method(Empty, replies.Scan),
+        "check_network": Method(Empty, replies.HostRoutes),
         "join_network": Method(Empty, replies.HostRoutes),
         "doctor": Method(Empty, replies.Examination),
         "network_refusals": Method(Empty, replies.NetworkRefusals),

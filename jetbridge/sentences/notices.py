@@ -163,6 +163,11 @@ _FOR_ADMINS = {
     "fault.backup_missed": Words(
         "The nightly backup has not saved everything in the last {hours} hours. See `jetbridge status`"
     ),
+    "fault.backup_on_own_disk": Words(
+        "The repository {folder} is on the controller's own disk, and would be lost with it. Name another disk with"
+        " `jetbridge backups setup`, or accept this one with `jetbridge backups setup --same-disk`"
+    ),
+    "fault.network_unfiltered": Words("New servers are not kept apart from other projects: {detail}"),
     "fault.devices_kept": Words(
         "Host {host} keeps free devices idle for {waiting}, which waits for [servers{several:if}|a server] without a time"
         " limit: {holders}. [Wait for the jobs there to end{jobs:if}|Ask the owner to stop], or end the wait with"
@@ -198,6 +203,10 @@ _FOR_ADMINS = {
     "resolved.channel_failing": Words(f"Channel {{channel}} no longer fails{_PERIOD}"),
     "resolved.disk_low": Words(f"The disks of {{machine}} are no longer nearly full{_PERIOD}"),
     "resolved.certificate_expiring": Words("The certificate of {machine} no longer needs to be renewed"),
+    "resolved.backup_on_own_disk": Words(
+        "The repository {folder} is no longer in use, or an admin has accepted its disk"
+    ),
+    "resolved.network_unfiltered": Words("New servers no longer get an unfiltered network"),
     "resolved.backup_failed": Words(f"The nightly backup no longer fails{_PERIOD}"),
 }
 

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable
+from functools import partial
 
 from jetbridge.api.admin_notices import FaultWatch
 from jetbridge.api.app import create_app
+from jetbridge.api.jetbridge.network_adoption import adopt_after_upgrade
 from jetbridge.api.services import ApiServices
 from jetbridge.config.sessions import is_configured
 from jetbridge.files.backup_notes import BackupNotes
@@ -23,6 +25,7 @@ from jetbridge.service.statedir import write_clouds
 
 logger = logging.getLogger(__name__)
 
+ADOPTION_SECONDS = 60.0
 PASSWORD_FILE_SECONDS = 2.0
 """How often an idle service looks for an edit of the password file."""
 
@@ -69,6 +72,9 @@ def start_http_api(
     )
     on_stop(sending.outbox.stop)
     sending.start()
+    adopt_network = partial(adopt_after_upgrade, app.state.services)
+    adopt_network()  # before the first request for a server
+    process.ticker.add("network adoption", ADOPTION_SECONDS, adopt_network)
     on_stop(server.stop)
     server.start(app, settings)
     process.app = app

@@ -79,4 +79,6 @@ class BackupSummary(TypedDict):
     overdue: SomeBackups
     failed: SomeBackups
     night_error: str | None
+    on_own_disk: str | None
+    """The repository's folder, if it is on the file system of the state folder and no admin has accepted that."""
     repository: BackupRepository

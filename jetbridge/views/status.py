@@ -116,6 +116,8 @@ class StatusView(TypedDict):
     """By host, why the discovery of its devices fails."""
     helper_problems: dict[str, str]
     network_problems: dict[str, str]
+    unfiltered_network: str | None
+    """Why new servers of an upgraded installation do not get the routed network yet."""
     restarts_due: dict[str, str]
     """By host, and for this API's machine, some libraries that an update has replaced since the service started."""
     certificate: CertificateStatus | None

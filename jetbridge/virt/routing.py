@@ -16,6 +16,9 @@ class Routing(Protocol):
     def facts(self) -> HostFacts:
         """Describe the host's own networks. Change nothing."""
 
+    def obstacles(self) -> Sequence[str]:
+        """Say why the host could not serve the routed network, with the fix for each. Change nothing."""
+
     def apply(self, update: NetworkUpdate) -> bool:
         """Store the update and enforce it, also after a reboot. With ``local``, then start the libvirt network.
 

@@ -14,6 +14,7 @@ pytestmark = pytest.mark.timeout(1800)
 
 GUIDE = PROJECT / "docs/how-to/recover.md"
 REPOSITORY = "/mnt/backup/jetbridge"
+SET_UP = f"echo the-password >backup-password; jetbridge backups setup {REPOSITORY} --password-file backup-password --same-disk"
 VOLUMES = "/volume/v3/volumes"
 
 
@@ -81,7 +82,7 @@ def machine():
 
 def test_a_server_that_grew_and_gained_a_volume_after_the_night_returns_with_both(machine):
     guest = machine.server("vm")
-    machine.shell(f"jetbridge backups setup {REPOSITORY}; cp /etc/jetbridge/backup-password .")
+    machine.shell(SET_UP)
     assert [each["error"] for each in machine.night()] == [None] * 2
     power(guest, "os-stop", "SHUTOFF")
     machine.request("PUT", f"/jetbridge/v1/servers/{guest.id}/root-disk", json={"size_gb": 5}).raise_for_status()
@@ -106,7 +107,7 @@ def test_two_nights_are_enough_to_restore_everything_on_a_new_installation(machi
         machine.server("shelved"),
     )
     volumes = [machine.volume("a", running), machine.volume("b", shelved), machine.volume("detached")]
-    machine.shell(f"jetbridge backups setup {REPOSITORY}; cp /etc/jetbridge/backup-password .")
+    machine.shell(SET_UP)
     assert (
         machine.shell("stat -c '%U %a' /etc/jetbridge/backup-password /etc/jetbridge/backup.json") == "root 600\n" * 2
     )

@@ -69,7 +69,8 @@ def test_a_sparse_volume_with_data_at_both_ends_is_saved_and_restored(machines):
     for machine in machines:
         leave_free(machine, FREE_MB)
 
-    controller.shell("mkdir backup; mount --bind backup /mnt; jetbridge backups setup /mnt/jetbridge")
+    controller.shell("mkdir backup; mount --bind backup /mnt; echo the-password >backup-password")
+    controller.shell("jetbridge backups setup /mnt/jetbridge --password-file backup-password --same-disk")
     night = json.loads(controller.shell("jetbridge backups run --retry-after 0 --json"))
     assert [each["error"] for each in night["results"]] == [None, None]
     assert gpu.shell(f"virsh domstate {guest.id}").strip() == "running"

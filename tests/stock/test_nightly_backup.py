@@ -54,7 +54,9 @@ class TestNightlyBackup:
 
     def test_the_timer_saves_a_running_server_in_the_night_that_has_no_two_o_clock(self, server, guest):
         domain = guest.virsh("domid")
-        assert "A backup runs every night at 02:00" in server.shell("jetbridge backups setup /data/backup")
+        server.shell("echo the-password >password")
+        output = server.shell("jetbridge backups setup /data/backup --password-file password --same-disk")
+        assert "A backup runs every night at 02:00" in output
         assert server.shell("stat -c '%U %a' /etc/jetbridge/backup-credential") == "root 600\n"
         server.shell("mv /etc/jetbridge/clouds.yaml .")  # the night must not need the admin's password
         server.shell(f"date --set '{start_of_summer_time()} 01:59:40'")

@@ -62,7 +62,8 @@ class Nightly:
         return self.jetbridge(*words, "--url", self.cloud.url, "--user", user, "--password", "secret", code=code)
 
     def set_up(self, *words):
-        output = self("setup", self.location, *words)
+        (password := self.cloud.folder / "repository-password").write_text("the repository's password")
+        output = self("setup", self.location, "--password-file", password, "--same-disk", *words)
         self._weaken_key()
         return output
 

@@ -1,5 +1,6 @@
 """``jetbridge backups`` on simulated hosts, with real restic. Real disks are tested in tests/guest/test_backups.py."""
 
+import json
 import os
 import shutil
 import stat
@@ -16,11 +17,13 @@ from tests.system.cloud import fleet, gpu, host
 from tests.system.guest_state import EPHEMERAL, TPM, boot_uefi, firmware_state
 from tests.system.joined import JoinedCloud
 from tests.system.moves import Guest, check_audit, flavor, force_down
+from tests.system.notices import Notices
 from tests.system.routed import adopt
 from tests.system.teams import VISION, with_users
 from tests.system.transfers import more_than_the_sockets_hold
 from tests.system.volumes import GPU, Volume, boot, new
 from tests.unit.archives import ROOT, export_bytes
+from tests.zones import on_terminal
 
 pytestmark = pytest.mark.all_in_one
 slow = pytest.mark.slow
@@ -34,7 +37,7 @@ def test_an_admin_restores_a_deleted_server_into_its_owners_project(nightly):
     guest = nightly.boot("train, 1", specs=GPU, networks="auto")
     nightly.volume("weights", guest)
     owner = nightly.cloud.show(guest.id)["user_id"]
-    assert "safe place on another machine" in nightly.set_up()
+    assert "on another machine" in nightly.set_up()
     files = (nightly.timer.password_file, nightly.timer.schedule_file)
     assert [stat.S_IMODE(each.stat().st_mode) for each in files] == [0o600, 0o600]
     assert nightly.night() == {guest.id: None, None: None}
@@ -330,13 +333,51 @@ def test_a_deleted_volume_is_restored_as_a_new_one(nightly):
 
 
 @slow
+def test_a_first_setup_needs_a_copy_of_the_password_and_consent_for_the_own_disk(nightly):
+    def answering(typed, code):
+        with on_terminal(typed) as screen:
+            nightly("setup", nightly.location, code=code)
+        return screen.getvalue()
+
+    assert "same file system" in nightly("setup", nightly.location, code=2)
+    assert "--password-file" in nightly("setup", nightly.location, "--same-disk", code=2)
+    assert "Keep the backups there anyway?" in answering("\n", 2)
+    assert "when you can store the password" in answering("y\n\n", 1)
+    assert [each for each in (nightly.location, nightly.timer.password_file) if each.exists()] == []
+    assert not nightly.teams.ok("GET", BACKUPS)["enabled"]
+    shown = answering("y\ny\n", 0)
+    assert nightly.timer.password_file.read_text() in shown
+    assert "own disk" not in nightly.client("status")
+
+
+@slow
+def test_a_repository_that_is_found_on_the_own_disk_keeps_running_as_a_fault(nightly, tmp_path):
+    nightly.set_up()
+    schedule = json.loads(nightly.timer.schedule_file.read_text())
+    del schedule["accepted_on_own_disk"]  # as the last release wrote it
+    nightly.timer.schedule_file.write_text(json.dumps(schedule))
+    assert nightly.night() == {None: None}
+    nightly("setup", nightly.location, "--at", "03:00")
+    assert f"{nightly.location} is on the controller's own disk" in " ".join(nightly.client("status").split())
+    site = Notices(nightly.cloud)
+    site.check_faults()
+    assert site.codes("admin", current=True) == ["fault.backup_on_own_disk"]
+
+    unmounted = nightly.location.rename(tmp_path / "unmounted")
+    assert "same file system" in nightly("setup", nightly.location, code=2)
+    unmounted.rename(nightly.location)
+    nightly("setup", "--same-disk")
+    assert "own disk" not in nightly.client("status")
+
+
+@slow
 def test_setup_keeps_its_options_and_refuses_what_cannot_work(nightly, tmp_path, monkeypatch):
     assert "not set up" in nightly("run", code=1)
     assert "name the repository" in nightly("setup", code=2)
     assert "HH:MM" in nightly("setup", nightly.location, "--at", "25:00", code=2)
     assert "inside the state folder" in nightly("setup", nightly.cloud.state / "backups", code=2)
     assert "`sudo --preserve-env=NO_SUCH_KEY`" in nightly("setup", nightly.location, "--env", "NO_SUCH_KEY", code=2)
-    assert "same file system" in nightly.set_up("--at", "23:30", "--keep-weekly", "0")
+    nightly.set_up("--at", "23:30", "--keep-weekly", "0")
     changed = nightly("setup", "--keep-daily", "3", "--json")
     assert [changed[key] for key in ("at", "keep_weekly", "keep_daily", "created")] == ["23:30", 0, 3, False]
     timer, service = nightly.timer.units()

@@ -43,11 +43,15 @@ TUTORIAL = (
     ADD_IMAGE,
     boot("vm"),
 )
+SET_UP_BACKUPS = (
+    "head -c 24 /dev/urandom | base64 > backup-password",
+    "jetbridge backups setup /mnt/backup/jetbridge --password-file backup-password",
+)
 PAGE_SETUP = {
-    "backup-damage.md": ("jetbridge backups setup /mnt/backup/jetbridge", "jetbridge backups run"),
+    "backup-damage.md": (*SET_UP_BACKUPS, "jetbridge backups run"),
     "recover.md": (
         boot("notes"),
-        "jetbridge backups setup /mnt/backup/jetbridge",
+        *SET_UP_BACKUPS,
         "jetbridge backups run",
         "rm -r /var/lib/jetbridge/sim/gpu1/guests/instance-00000002",
         "jetbridge backup monday.tar.gz --state-dir /var/lib/jetbridge",

@@ -454,11 +454,15 @@ def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path,
     backups = site.ok("PUT", "/jetbridge/v1/backups", {"enabled": True})
     night = {"id": backups["installation"], "kind": "control-plane", "error": "The repository is full."}
     site.ok("POST", "/jetbridge/v1/backups/results", night)
-    # These two would need another installation: one with a full disk and TLS.
+    # These would need another installation: an upgraded one with a full disk and TLS.
+    record(Kind.BACKUP_ON_OWN_DISK, "fault.backup_on_own_disk", folder="/backups")
+    record(Kind.NETWORK_UNFILTERED, "fault.network_unfiltered", detail="h1 lacks programs")
     record(Kind.DISK_LOW, "fault.disk_low", machine="h1", detail="1 GiB is free")
     record(Kind.CERTIFICATE_EXPIRING, "fault.certificate_expiring", machine="h1", file="api.pem", fix="hand")
     site.check_faults()
     for title in ("h2 is down", "is quarantined", "backup has failed", "nearly full", "must be renewed"):
+        arrives(title, "admin")
+    for title in ("the disk that they protect", "an unfiltered network"):
         arrives(title, "admin")
     site.set_service("h2", forced_down=False)
 

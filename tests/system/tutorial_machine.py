@@ -62,6 +62,8 @@ class Machine:
             return ""
         if command.startswith("jetbridge backups "):
             backups, separator, rest = command.partition(" || ")
+            if backups.startswith("jetbridge backups setup /mnt/"):  # no disk is mounted there
+                backups += " --same-disk"
             command = f"{backups} --root .{separator}{rest}"
         return self._run_in(self._shell, command.replace("jetbridge init --listen", "jetbridge init --root . --listen"))
 

@@ -1,4 +1,4 @@
-"""POST /jetbridge/v1/network/adopt: creates the routed network, which becomes ``default``."""
+"""Creates the routed network, which becomes ``default``: on an admin's request, or by itself after an upgrade."""
 
 from __future__ import annotations
 
@@ -10,24 +10,27 @@ from typing import Any
 from fastapi import APIRouter
 
 from jetbridge.api.agents import SOURCE
-from jetbridge.api.call import Call, ComputeCall
+from jetbridge.api.call import ComputeCall
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.network import EMBEDDED, UPDATE
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
+from jetbridge.api.services import ApiServices
 from jetbridge.db import ports, routed, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError
+from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.network import network_id
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.subnet_choice import free_subnet, overlap, parse_subnet, valid_subnets
+from jetbridge.reasons import some
 from jetbridge.views.network import NetworkAdoption, NetworkHost
 
 logger = logging.getLogger(__name__)
 
-HOSTS_AT_ONCE, HOST_SECONDS = 8, 60.0
+HOSTS_AT_ONCE, HOST_SECONDS, CHECK_SECONDS = 8, 60.0, 10.0
 
 
 class Adoption(Body):
@@ -46,7 +49,7 @@ def adopt(body: Adoption, call: ComputeCall) -> NetworkAdoption:
     wanted = None if body.subnet is None else str(parse_subnet(body.subnet))
     with call.services.database.read() as conn:
         before = routed.get(conn)
-    hosts = _ask_hosts(call)
+    hosts = _ask_hosts(call.services, call.context, "join_network")
     if before is not None and wanted in (None, before.cidr):
         cidr, is_new = before.cidr, False
     else:
@@ -58,11 +61,44 @@ def adopt(body: Adoption, call: ComputeCall) -> NetworkAdoption:
                 raise Conflict(f"The subnet {cidr} overlaps the route of host {host} to {found}. Choose another.")
         call.services.database.write(lambda conn: _store(conn, cidr))
         logger.info("[%s] User %s set up the routed network %s", call.context.request_id, call.context.user, cidr)
-        hosts = _ask_hosts(call)
+        hosts = _ask_hosts(call.services, call.context, "join_network")
     with call.services.database.read() as conn:
         left = ports.of_network(conn, network_id("default"))
     views: list[NetworkHost] = [{"host": host, "problem": reply["problem"]} for host, reply in sorted(hosts.items())]
     return {"cidr": cidr, "changed": is_new, "hosts": views, "unfiltered_ports": left}
+
+
+def adopt_after_upgrade(api: ApiServices) -> None:
+    """Create the routed network if an upgrade has asked for it and every host can serve it. Otherwise record why not."""
+    with api.database.read() as conn:
+        is_pending, known_obstacle = routed.is_adoption_pending(conn), routed.adoption_obstacle(conn)
+    if not is_pending:
+        return
+    obstacle = None if api.neutron is not None else _try_to_adopt(api)
+    if obstacle != known_obstacle:
+        api.database.write(lambda conn: routed.set_adoption_obstacle(conn, obstacle))
+        if obstacle:
+            logger.warning("New servers still get an unfiltered network: %s", obstacle)
+
+
+def _try_to_adopt(api: ApiServices) -> str | None:
+    """Return the obstacle, if there is one."""
+    context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "")  # without an ID, no span is stored
+    hosts = _ask_hosts(api, context, "check_network", CHECK_SECONDS)
+    if unable := sorted(host for host, reply in hosts.items() if reply["problem"]):
+        return f"{some(unable)} cannot serve the routed network yet. Host {unable[0]}: {hosts[unable[0]]['problem'].rstrip('.')}"
+    try:
+        cidr = free_subnet(subnet for reply in hosts.values() for subnet in valid_subnets(reply["subnets"]))
+        api.database.write(lambda conn: routed.create(conn, cidr))
+    except Conflict as error:  # also if another API process was first, and then no row takes the obstacle
+        return error.message.rstrip(".")
+    logger.warning(
+        "New servers now get the routed network %s, which keeps projects apart. Existing ones stay on libvirt-default;"
+        " `jetbridge network adopt` says how to move them",
+        cidr,
+    )
+    _ask_hosts(api, context, "join_network")
+    return None
 
 
 def _store(conn: Connection, cidr: str) -> None:
@@ -75,20 +111,17 @@ def _store(conn: Connection, cidr: str) -> None:
         routed.renumber(conn, cidr)
 
 
-def _ask_hosts(call: Call) -> dict[str, Any]:
-    """Have each host set up the routed network if there is one, and return its other subnets and its problem."""
-    down_time = call.services.settings.service_down_time
-    with call.services.database.read() as conn:
+def _ask_hosts(api: ApiServices, context: RequestContext, method: str, seconds: float = HOST_SECONDS) -> dict[str, Any]:
+    """Return each host's other subnets and its problem. ``join_network`` first sets up the routed network, if any."""
+    down_time = api.settings.service_down_time
+    with api.database.read() as conn:
         agents = services.computes(conn, services.hosts_of(conn, services.COMPUTE))
 
     def ask(host: str) -> Any:
         if not agents[host].is_alive(utcnow(), down_time):
             return {"subnets": [], "problem": "It is down, and sets up the network when it returns"}
         try:
-            bus = call.services.bus
-            return bus.call(
-                call.context, "compute", "join_network", {}, source=SOURCE, server=host, timeout=HOST_SECONDS
-            )
+            return api.bus.call(context, "compute", method, {}, source=SOURCE, server=host, timeout=seconds)
         except JetbridgeError as error:
             return {"subnets": [], "problem": error.message}
 

@@ -26,6 +26,7 @@ from jetbridge.db import (
     inventory,
     lost_disks,
     operations,
+    routed,
     servers,
     ssh_sessions,
 )
@@ -73,6 +74,7 @@ def status(services: ServicesOf, context: ContextOf) -> StatusView:
         suspects = device_health.suspects(conn)
         states = servers.counts_by_state(conn)
         unrecorded = lost_disks.count_of_guests(conn)
+        unfiltered = routed.adoption_obstacle(conn)
         sessions = ssh_sessions.count(conn, now)
     has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
     return {
@@ -108,6 +110,7 @@ def status(services: ServicesOf, context: ContextOf) -> StatusView:
         "probe_errors": fleet.probe_errors,
         "helper_problems": fleet.helper_problems,
         "network_problems": fleet.network_problems,
+        "unfiltered_network": unfiltered,
         "restarts_due": _restarts_due(fleet.replaced_code),
         "certificate": _certificate(services),
         "devices": dict(sorted(fleet.devices.items())),

@@ -80,6 +80,7 @@ def status(service: Service, as_json: Json = False) -> None:
         _servers,
         _space,
         _backups,
+        _unsafe_setup,
         _channels,
         _settings,
         _problems,
@@ -229,6 +230,14 @@ def _backups(report: StatusView) -> Lines:
     for step, error in (("check", repository["check_error"]), ("retention", repository["retention_error"])):
         if error:
             yield f"backups  the last {step} failed: {cell(error)}", "yellow"
+
+
+def _unsafe_setup(report: StatusView) -> Lines:
+    if folder := report["backups"].get("on_own_disk"):
+        advice = "Name another with `jetbridge backups setup`, or accept this one with its --same-disk"
+        yield f"backups  {cell(folder)} is on the controller's own disk, and would be lost with it. {advice}", "red"
+    if obstacle := report.get("unfiltered_network"):
+        yield f"network  new servers are not kept apart from other projects: {cell(obstacle)}", "red"
 
 
 def _channels(report: StatusView) -> Lines:

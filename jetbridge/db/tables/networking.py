@@ -81,6 +81,14 @@ routed_network = Table(
     Column("revision", BigInteger, nullable=False),
 )
 
+# One row from the upgrade of an installation without the routed network, until that is adopted.
+pending_adoption = Table(
+    "pending_adoption",
+    metadata,
+    Column("id", Integer, primary_key=True, autoincrement=False),
+    Column("obstacle", long_text()),  # why the last attempt failed
+)
+
 # The routed network's last 1,000 to 2,000 changes.
 routed_changes = Table(
     "routed_changes",

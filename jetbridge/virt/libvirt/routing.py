@@ -24,6 +24,7 @@ from jetbridge.virt.helper import Helper
 from jetbridge.virt.libvirt.session import Session
 from jetbridge.virt.routed.keeper import Keeper
 from jetbridge.virt.routed.lan import Lan
+from jetbridge.virt.routed.problems import missing_requirements
 from jetbridge.virt.xml import parse_xml
 
 logger = logging.getLogger(__name__)
@@ -69,6 +70,13 @@ class LibvirtRouting:
             elif os.geteuid() == 0:
                 key = _own_keeper().public_key()
         return Lan.read().facts(key)
+
+    def obstacles(self) -> Sequence[str]:
+        if self._helper is not None:
+            self._helper.call("network_key")  # raises unless the helper responds, and knows the routed network
+        elif os.geteuid():
+            return ["its agent is not root, and has no helper. Run the unit jetbridge-helper, and name its socket"]
+        return list(missing_requirements())
 
     def apply(self, update: NetworkUpdate) -> bool:
         if not self._enforce(update):

@@ -21,6 +21,14 @@ from jetbridge.virt.routed.firewall_verdict import Packet, Table, iptables_table
 from jetbridge.virt.routed.lan import Lan
 
 UNIT = "jetbridge-network.service"
+_START_UNIT = f"run `jetbridge files {UNIT} > /etc/systemd/system/{UNIT}` and `systemctl enable --now {UNIT}`"
+_PACKAGES = {
+    "nft": "nftables",
+    "ip": "iproute2",
+    "conntrack": "conntrack",
+    "wg": "wireguard-tools",
+    "dnsmasq": "dnsmasq-base",
+}
 JOURNAL = "see `journalctl -u jetbridge-network -u jetbridge-helper`"
 RESTART = f"run `systemctl restart {UNIT}`, which an upgrade with pip needs, and {JOURNAL}"
 _INTERNET = "198.51.100.1"
@@ -43,8 +51,7 @@ def find_problems(state: NetworkState, lan: Lan) -> Iterator[NetworkProblem]:
             yield NetworkProblem("network.floating-ip", cause, "move the server, or give it another floating IP")
     if _is_unit_stopped():
         cause = f"{UNIT} is not running, so nothing restores the rules while Jetbridge is stopped"
-        fix = f"run `jetbridge files {UNIT} > /etc/systemd/system/{UNIT}` and `systemctl enable --now {UNIT}`"
-        yield NetworkProblem("network.unit", cause, fix)
+        yield NetworkProblem("network.unit", cause, _START_UNIT)
     if fault := _bridge_fault(local, lan):
         yield NetworkProblem("network.bridge", fault, f"Jetbridge mends this within a minute. If it lasts, {RESTART}")
         return  # routes and rules cannot be judged without it
@@ -52,6 +59,14 @@ def find_problems(state: NetworkState, lan: Lan) -> Iterator[NetworkProblem]:
     yield from _firewall_problems(state, lan)
     if state.peers:
         yield from _peer_problems(state, lan)
+
+
+def missing_requirements() -> Iterator[str]:
+    """Yield what a host lacks for the routed network, with the fix."""
+    if packages := [package for program, package in _PACKAGES.items() if find(program) is None]:
+        yield f"it lacks programs: run `apt install {' '.join(packages)}`"
+    if _is_unit_stopped():
+        yield f"{UNIT} is not running: {_START_UNIT}"
 
 
 def _unreadable(items: Sequence[str], fix: str) -> NetworkProblem:

@@ -30,6 +30,9 @@ class SimulatedRouting:
         key = base64.b64encode(digest).decode() if self._machine.state.routed_subnet else None
         return HostFacts((f"{address}/{LAN.prefixlen}",), (str(LAN[1]),), (str(LAN),), key)
 
+    def obstacles(self) -> Sequence[str]:
+        return ()
+
     def apply(self, update: NetworkUpdate) -> bool:
         machine = self._machine
         with machine.call("apply_network"), machine.lock:

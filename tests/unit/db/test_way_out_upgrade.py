@@ -1,9 +1,10 @@
-"""An upgrade keeps the way out of a routed network, and the restore of an earlier release's backup does not widen it."""
+"""An upgrade gives a routed network a new one's way out, and the restore of an earlier release's backup does not widen it."""
 
 import sqlite3
 from contextlib import closing
 from functools import partial
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
 
@@ -31,11 +32,18 @@ def upgraded_way_out(path, *changes):
             return destinations.listing(conn)
 
 
-def test_an_upgraded_network_allows_everything_until_the_admin_denies_that(tmp_path):
-    path = released_database(tmp_path / "db")
+def test_an_upgrade_removes_the_unrestricted_access_and_names_the_way_back(tmp_path, caplog):
+    found = upgraded_way_out(released_database(tmp_path / "db"))
+    assert [(each.target, each.privileged_ports) for each in found] == [("internet", False), ("lan", False)]
+    assert "`jetbridge network allow everything --privileged-ports`" in caplog.text
+
+
+def test_an_upgrade_keeps_the_unrestricted_access_that_an_admin_has_allowed(tmp_path, caplog):
+    with closing(sqlite3.connect(path := tmp_path / "db")) as conn, conn:
+        conn.executescript((RELEASED.parents[1] / "seventh-release/jetbridge.sql").read_text())
+        conn.execute("INSERT INTO destinations VALUES (?, 'everything', NULL, 1, '')", (str(uuid4()),))
     assert is_unrestricted(upgraded_way_out(path))
-    switched = upgraded_way_out(path, partial(destinations.delete, destination_id="everything"))
-    assert [(each.target, each.privileged_ports) for each in switched] == [("internet", False), ("lan", False)]
+    assert "network allow" not in caplog.text
 
 
 def test_a_network_that_is_adopted_after_the_upgrade_is_a_new_one(tmp_path):
@@ -45,7 +53,7 @@ def test_a_network_that_is_adopted_after_the_upgrade_is_a_new_one(tmp_path):
     assert [each.target for each in found] == ["internet", "lan"]
 
 
-@pytest.mark.parametrize("denied", [["everything"], ["everything", "internet", "lan"]])
+@pytest.mark.parametrize("denied", [[], ["internet", "lan"]])
 def test_the_backup_of_an_earlier_release_gets_the_present_way_out(tmp_path, denied):
     backup, present = released_database(tmp_path / "backup"), released_database(tmp_path / "present")
     wanted = upgraded_way_out(present, *(partial(destinations.delete, destination_id=each) for each in denied))

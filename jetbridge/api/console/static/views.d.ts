@@ -272,6 +272,7 @@ type BackupSummary = {
   overdue: SomeBackups;
   failed: SomeBackups;
   night_error: string | null;
+  on_own_disk: string | null;
   repository: BackupRepository;
 };
 
@@ -2285,6 +2286,7 @@ type StatusView = {
   probe_errors: Record<string, string>;
   helper_problems: Record<string, string>;
   network_problems: Record<string, string>;
+  unfiltered_network: string | null;
   restarts_due: Record<string, string>;
   certificate: CertificateStatus | null;
   devices: Record<string, number>;

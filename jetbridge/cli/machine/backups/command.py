@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from jetbridge import limits
+from jetbridge.cli.machine.backups import consent
 from jetbridge.cli.machine.backups.options import Location, PasswordFile, Root, StateDir
 from jetbridge.cli.machine.backups.restore_command import restore
 from jetbridge.cli.machine.backups.run_command import run
@@ -87,10 +88,14 @@ def setup(
             show_default="1800",
         ),
     ] = None,
+    same_disk: Annotated[
+        bool, typer.Option("--same-disk", help="Accept a repository on the file system of the state folder.")
+    ] = False,
 ) -> None:
     """Create or open the repository, and start the nightly timer.
 
-    Repeat it to change an option. The others keep their values.
+    The first time, it shows a new password for you to store. A script gives
+    --password-file instead. Repeat it to change an option. The others keep their values.
 
     [bold]Examples[/bold]
 
@@ -126,13 +131,14 @@ def setup(
         warnings = _check_site(site, schedule)
         client = site.connect_for_backups()
         client.backups.left_out()  # fails unless this login may make backups
-        secret = _repository_password(site.timer, password_file)
+        schedule = _with_consent(site, schedule, is_named=bool(repository), same_disk=same_disk)
+        known_secret = _known_password(site.timer, password_file)
+        secret = known_secret or secrets.token_urlsafe(32)
 
         target = Repository(
             schedule.repository, secret, site.timer.cache, schedule.environment, as_timer=True, timeout=schedule.timeout
         )
-        # A stored location may be the mount point of a disk that is missing, so only a named one is created.
-        is_new = target.open(may_create=bool(repository))
+        is_new = _open(target, may_create=bool(repository), has_new_password=known_secret is None)
         _install(site, schedule, target, secret)
         client.backups.switch(enabled=True)
     for text in warnings:
@@ -149,18 +155,41 @@ def _updated(stored: Schedule | None, given: dict[str, Any]) -> Schedule:
     return Schedule(**values)
 
 
-def _repository_password(timer: BackupTimer, file: Path | None) -> str:
-    """Return the password in ``file``, else the stored one, else a new one."""
+def _with_consent(site: Site, schedule: Schedule, *, is_named: bool, same_disk: bool) -> Schedule:
+    """Record the consent to a repository on the state's file system. One that is in use goes on without it."""
+    folder = site.folder_on_own_disk(schedule)
+    if folder is None:
+        return schedule.model_copy(update={"accepted_on_own_disk": None})
+    is_stored = site.schedule is not None and site.schedule.repository == schedule.repository
+    if not same_disk:
+        if not is_named or (is_stored and (folder / "config").exists()):
+            return schedule
+        consent.confirm_same_disk(folder, site.state)
+    return schedule.model_copy(update={"accepted_on_own_disk": schedule.repository})
+
+
+def _known_password(timer: BackupTimer, file: Path | None) -> str | None:
+    """Return the password in ``file``, else the stored one, if there is one."""
     from jetbridge.install.backup_timer import read_password
 
     if file is None:
         if not timer.password_file.exists():
-            return secrets.token_urlsafe(32)
+            return None
         file = timer.password_file
     secret = read_password(file)
     if not secret:
         raise CliError(f"{file} is empty. Write the repository's password into it", USAGE)
     return secret
+
+
+def _open(target: Repository, *, may_create: bool, has_new_password: bool) -> bool:
+    """Return whether the repository is new. A stored location may be the mount point of a disk that is missing."""
+    if target.exists(may_be_missing=may_create):
+        return False
+    if has_new_password:
+        consent.confirm_new_password(target.password)
+    target.create()
+    return True
 
 
 def _install(site: Site, schedule: Schedule, target: Repository, secret: str) -> None:
@@ -176,6 +205,7 @@ def _install(site: Site, schedule: Schedule, target: Repository, secret: str) ->
     if site.schedule is None:  # a `backups run` before the first setup has noted its failure
         BackupNotes(site.state).store_failure(None)
     timer.install(schedule)
+    site.note_own_disk(schedule)
 
 
 def _print_setup(timer: BackupTimer, schedule: Schedule, target: Repository, *, is_new: bool, as_json: bool) -> None:
@@ -191,7 +221,7 @@ def _print_setup(timer: BackupTimer, schedule: Schedule, target: Repository, *, 
             "No timer was started, because systemd does not run here. Schedule `jetbridge backups run` yourself."
         )
     typer.echo(_retention(schedule))
-    typer.echo(f"Copy {timer.password_file} to a safe place on another machine. Without it, no backup can be read.")
+    typer.echo(f"Keep a copy of {timer.password_file} on another machine. Without it, no backup can be read.")
 
 
 def _retention(schedule: Schedule) -> str:
@@ -206,7 +236,6 @@ def _retention(schedule: Schedule) -> str:
 def _check_site(site: Site, schedule: Schedule) -> list[str]:
     """Raise ``CliError`` if the schedule cannot work. Return warnings."""
     from jetbridge.cli.machine.backups.local import local_path
-    from jetbridge.files.space import same_file_system
     from jetbridge.install.plan import CLOUDS
     from jetbridge.service.statedir import DATABASE_NOTE
 
@@ -218,8 +247,6 @@ def _check_site(site: Site, schedule: Schedule) -> list[str]:
         raise CliError(f"there is no database in {state}. Run this on the controller, or give its --state-dir")
     if folder and folder.resolve().is_relative_to(state.resolve()):
         raise CliError(f"{folder} is inside the state folder, and would be lost with it. Name another disk", USAGE)
-    if folder and same_file_system(next(each for each in (folder, *folder.parents) if each.exists()), state):
-        warnings.append(f"{folder} is on the same file system as {state}, so one broken disk would lose both")
     if site.uses_keystone and (site.user or site.password):
         clouds = site.timer.root / CLOUDS
         warnings.append(f"the timer does not get this login. With Keystone, it needs an admin's login in {clouds}")

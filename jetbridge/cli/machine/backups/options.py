@@ -24,5 +24,5 @@ Location = Annotated[
 ]
 PasswordFile = Annotated[
     Path | None,
-    typer.Option(metavar="FILE", exists=True, dir_okay=False, help="The password of an existing repository."),
+    typer.Option(metavar="FILE", exists=True, dir_okay=False, help="The file with the repository's password."),
 ]

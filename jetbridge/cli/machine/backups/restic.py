@@ -137,8 +137,8 @@ class Repository:
     def record_file(self) -> Path:
         return self.cache / f"checks-{hashlib.sha256(os.fsencode(self.location)).hexdigest()[:16]}.json"
 
-    def open(self, *, may_create: bool) -> bool:
-        """Return whether the repository is new."""
+    def exists(self, *, may_be_missing: bool) -> bool:
+        """Raises ``CliError`` for a repository with another password."""
         try:
             self._run("cat", "config", "--no-lock")
         except Stalled:
@@ -146,13 +146,12 @@ class Repository:
         except CliError as error:
             if "wrong password" in error.message:
                 raise CliError(f"{self} is a repository with another password. Give it with --password-file") from None
-            if not may_create:
+            if not may_be_missing:
                 raise CliError(f"{error.message}. Mount or connect it, or name a repository to create") from None
-            self._create()
-            return True
-        return False
+            return False
+        return True
 
-    def _create(self) -> None:
+    def create(self) -> None:
         try:
             self._run("init")
         except CliError as error:

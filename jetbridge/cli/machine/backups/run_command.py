@@ -69,6 +69,8 @@ def run(
             with site.exclusive(lock_seconds), ended_by_sigterm():
                 night = begin(site, retry_after)
                 night.run()
+            if any(not each["error"] for each in night.results.values()):  # otherwise its mount may hang
+                site.note_own_disk(site.require_schedule())
             left_out = night.client.backups.left_out()
         _print(night, [*night.too_late, *left_out], as_json)
     else:

@@ -19,6 +19,7 @@ from jetbridge.cli.shared.service import Service
 from jetbridge.client.api import Client
 from jetbridge.client.locations import SYSTEM
 from jetbridge.files import backup_notes
+from jetbridge.files.space import same_file_system
 from jetbridge.install import machine
 from jetbridge.install.backup_timer import BackupTimer, Schedule, read_password
 from jetbridge.install.plan import CLOUDS
@@ -71,6 +72,17 @@ class Site:
         client = Service(state_dir=folder, user=user, password=password).connect()
         client.seconds = seconds
         return client
+
+    def folder_on_own_disk(self, schedule: Schedule) -> Path | None:
+        """Return the repository's folder if it is on the file system of the state, or would be created there."""
+        folder = local_path(schedule.repository)
+        return folder if folder and same_file_system(folder, self.state) else None
+
+    def note_own_disk(self, schedule: Schedule) -> None:
+        """Tell the service of a repository that would be lost with the state, unless the admin has accepted that."""
+        folder = self.folder_on_own_disk(schedule)
+        is_at_risk = folder and (folder / "config").exists() and schedule.accepted_on_own_disk != schedule.repository
+        backup_notes.BackupNotes(self.state).store_folder_on_own_disk(str(folder) if is_at_risk else None)
 
     def require_schedule(self) -> Schedule:
         if self.schedule is None:

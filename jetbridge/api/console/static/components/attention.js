@@ -80,6 +80,7 @@ function* ofHosts(status) {
     for (const [host, text] of Object.entries(byHost)) yield ["bad", [title, hostLink(host)], text];
   for (const [host, address] of Object.entries(links.duplicates))
     yield ["bad", ["A second machine has the credential of ", hostLink(host)], `It is at ${address}, and is refused.`];
+  if (status.unfiltered_network) yield ["bad", "New servers get an unfiltered network", status.unfiltered_network];
   for (const { host, error } of status.failed_hosts) yield ["warn", ["A start failed on ", hostLink(host)], error];
 }
 
@@ -107,7 +108,7 @@ function* ofGpus({ conditions, other_devices, suspect_cards, idle_gpus, flavor_p
 }
 
 /** @param {StatusView} status @returns {Generator<Item>} */
-function* ofBackups({ backups: { enabled, overdue, failed, night_error, repository, recent_hours } }) {
+function* ofBackups({ backups: { enabled, overdue, failed, night_error, on_own_disk, repository, recent_hours } }) {
   if (!enabled) {
     const how = manualLink("Set up the nightly backup", "how-to/backup.md");
     yield ["warn", "No backup is set up", "A failed disk would lose its servers and volumes. ", how, "."];
@@ -119,6 +120,10 @@ function* ofBackups({ backups: { enabled, overdue, failed, night_error, reposito
   const advice = "See `journalctl -u jetbridge-backup`.";
   if (overdue.count)
     yield ["bad", `No backup in the last ${recent_hours} hours`, `Of ${some(names, overdue.count)}. ${advice}`];
+  if (on_own_disk) {
+    const fix = "Name another disk with `jetbridge backups setup`.";
+    yield ["bad", "The backups are on the disk that they protect", `${on_own_disk} would be lost with it. ${fix}`];
+  }
   if (repository.damage) yield ["bad", "The backups are damaged", repository.damage];
   const error = night_error ?? failed.first[0]?.error ?? repository.check_error ?? repository.retention_error;
   if (error) yield ["warn", "The last backup had an error", error];

@@ -192,8 +192,10 @@ def repository_state(conn: Connection) -> RepositoryState:
 
 def summary(conn: Connection, notes: BackupNotes | None = None) -> BackupSummary:
     """Return the part of the service's status."""
-    failure = notes.failure() if notes else None
+    failure, own_disk = (notes.failure(), notes.folder_on_own_disk()) if notes else (None, None)
     found = _covered(conn, failure)
+    if found is None:
+        failure = own_disk = None
     due = [each for each in found or () if not each.opted_out]
     overdue, failed = [each for each in due if each.overdue], [each for each in due if each.error]
     repository = repository_state(conn)
@@ -205,7 +207,8 @@ def summary(conn: Connection, notes: BackupNotes | None = None) -> BackupSummary
         "opted_out": len(found or ()) - len(due),
         "overdue": _some(overdue),
         "failed": _some(failed),
-        "night_error": failure if found else None,
+        "night_error": failure,
+        "on_own_disk": own_disk,
         "repository": {
             "checked_at": repository.checked_at,
             "damage": repository.damage,
