@@ -48,7 +48,7 @@ test-slow: setup-servers
 	$(PYTEST) -n 3 --dist worksteal --slow
 
 # The files of tests/system whose slow tests run in CI.
-SLOW_IN_CI := upgrade released_client released_agent backups restore pages machine_pages randomised journey separate joined_hosts \
+SLOW_IN_CI := upgrade released_client simultaneous_requests lost_replies released_agent backups restore pages machine_pages randomised journey separate joined_hosts \
 	openstacksdk promises preemption queue_models reservations routed_hosts fleet_size recent_releases \
 	adding_gpus flavor_sizes idle_gpus waiting ending_jobs advice_during_jobs term \
 	job_submissions job_folders reassign namesakes timeline card_errors gpu_layout \

@@ -55,6 +55,7 @@ from jetbridge.api.jetbridge import (
     queue,
     quotas,
     recipes,
+    requests,
     reservations,
     root_disks,
     servers,
@@ -75,6 +76,7 @@ from jetbridge.api.metrics import routes as metrics
 from jetbridge.api.middleware.auth import AuthenticationMiddleware
 from jetbridge.api.middleware.guards import HostGuard
 from jetbridge.api.middleware.http import RequestMiddleware
+from jetbridge.api.middleware.replies import KeepReplies, RecentReplies
 from jetbridge.api.network import routes as network
 from jetbridge.api.services import ApiServices
 from jetbridge.api.volume import routes as volume
@@ -97,6 +99,7 @@ _OWN_MODULES = (
     load,
     notices,
     queue,
+    requests,
     holders,
     reservations,
     quotas,
@@ -244,7 +247,9 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     errors.install(app)
     openapi.install(app)
     app.routes.extend(_routes(_Served.by(services)))
+    app.state.replies = RecentReplies()
     # The last added is the outermost.
+    app.add_middleware(KeepReplies, replies=app.state.replies)
     app.add_middleware(ConsoleProxy, services=services)
     app.add_middleware(AuthenticationMiddleware, authenticator=authenticator, backup_notes=services.backup_notes)
     app.add_middleware(ConsoleSite, auth_strategy=services.settings.auth_strategy)

@@ -6,7 +6,7 @@ import json
 import os
 import re
 import threading
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import cached_property, partial
@@ -14,8 +14,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, urlsplit
 
+from jetbridge.client import lost_replies, polling
 from jetbridge.client.clouds import Login
 from jetbridge.client.errors import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, ClientError, ServiceBusy
+from jetbridge.client.lost_replies import AcceptedWithoutReply, NoReply
 from jetbridge.client.polling import OnOutage, outlast
 from jetbridge.client.proxies import proxy_for
 
@@ -38,6 +40,9 @@ _LIST_HINTS = {
 _NOT_LOGGED_IN = "You are not logged in. If you have an invitation, run `jetbridge login`."
 
 _BUSY_STATUSES = (502, 503, 504)
+
+_GATEWAY_STATUSES = (502, 504)
+"""A proxy may have passed the request on before it answers so."""
 
 _LOCAL = ("localhost", "127.0.0.1", "::1")
 
@@ -171,10 +176,42 @@ class Session:
         """``content`` replaces a JSON body. An iterator is sent only once, so log in first. Raises ``ClientError``."""
         if content is None and body is not None:
             content, headers = json.dumps(body).encode(), {"Content-Type": "application/json", **(headers or {})}
-        attempt = partial(self._exchange, method, path, parameters, headers or {}, content)
-        if method == "GET" and self.on_outage:
-            return outlast(attempt, on_outage=self._note_outage)
-        return attempt()
+        if method != "GET":
+            return self._change(partial(self._exchange, method, path, parameters, content), headers or {})
+
+        def read() -> Any:
+            return self._parse_response(self._exchange(method, path, parameters, content, headers or {}))
+
+        return outlast(read, on_outage=self._note_outage) if self.on_outage else read()
+
+    def _change(self, exchange: Callable[[Mapping[str, str]], Response], headers: Mapping[str, str]) -> Any:
+        """Send a change once. If its reply is lost, ask the service for it."""
+        key = os.urandom(16).hex()
+        try:
+            response = exchange({**headers, lost_replies.KEY_HEADER: key})
+            if response.status_code in _GATEWAY_STATUSES and not self.last_request_id:
+                raise NoReply(f"a proxy in front of {self.base} answered {response.status_code}", UNREACHABLE)
+        except NoReply as loss:
+            response = self._lost_reply(key, loss)
+        return self._parse_response(response)
+
+    def _lost_reply(self, key: str, loss: NoReply) -> Response:
+        from jetbridge.client.transport import Response
+
+        def ask() -> Any:
+            return self._parse_response(self._exchange("GET", f"/jetbridge/v1/requests/{key}", {}, None, {}))
+
+        patience = 0.0  # a service that has never answered probably has another address
+        if self._has_answered and self.on_outage:
+            patience = polling.OUTAGE_SECONDS
+            self.on_outage(loss)
+        elif self._has_answered:
+            patience = lost_replies.RECONNECT_SECONDS
+        outcome = lost_replies.find_outcome(ask, loss, outage_seconds=patience, running_seconds=self.seconds)
+        self._thread.request_id = str(outcome["request_id"])
+        if outcome["status"] is None:
+            raise AcceptedWithoutReply(loss.message, str(outcome["server_id"]))
+        return Response(outcome["status"], {}, str(outcome["body"]).encode())
 
     def _note_outage(self, error: ClientError) -> None:
         if not self._has_answered or self.on_outage is None:  # the address or the login is probably wrong
@@ -186,9 +223,9 @@ class Session:
         method: str,
         path: str,
         parameters: Mapping[str, str | list[str]],
-        headers: Mapping[str, str],
         content: bytes | Iterable[bytes] | None,
-    ) -> Any:
+        headers: Mapping[str, str],
+    ) -> Response:
         def request() -> Response:
             with self._connection_errors():
                 return self._http.request(method, path, parameters, headers, content, self.seconds)
@@ -202,7 +239,7 @@ class Session:
             self.service_version = response.headers.get("jetbridge-version", "")
         if self._thread.request_id or response.status_code in _BUSY_STATUSES:
             self._has_answered = True
-        return self._parse_response(response)
+        return response
 
     def _log_in_after(self, response: Response) -> bool:
         """Log in if the response asks for that. Return whether the request should be repeated."""
@@ -233,14 +270,15 @@ class Session:
             raise self._proxy_error(error) from None
         except httpcore.ConnectError as error:
             raise self._connect_error(error) from None
-        except httpcore.TimeoutException:
-            raise ClientError(f"{self.base} did not answer within {self.seconds:.0f} s", UNREACHABLE) from None
+        except httpcore.TimeoutException as error:
+            kind = ClientError if isinstance(error, httpcore.ConnectTimeout) else NoReply
+            raise kind(f"{self.base} did not answer within {self.seconds:.0f} s", UNREACHABLE) from None
         except ValueError:
             raise ClientError(f"{self.base!r} is not an address: write --url http://HOST:PORT", USAGE) from None
         except ERRORS as error:
             fix = " If it has TLS, give `jetbridge login` a new invitation, or use https:// in clouds.yaml or --url."
             fix = fix if self.base.startswith("http:") else ""
-            raise ClientError(
+            raise NoReply(
                 f"{self.base} did not return a valid HTTP response: {error}{fix}",
                 UNREACHABLE,
                 headline=_NOT_LOGGED_IN if self.missing_clouds_file else "",

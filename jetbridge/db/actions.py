@@ -51,6 +51,7 @@ _LAST_EVENT_TIME = (
     .where(_e.action_id == _a.id)
     .scalar_subquery()
 )
+_RECENT_ACTIONS = 10_000
 _ACTIONS = sa.select(instance_actions, _LAST_EVENT_TIME.label("last_event_at")).order_by(_a.id.desc())
 
 
@@ -244,3 +245,11 @@ def note(conn: Connection, uuid: str, request_id: str, event: str, text: str, *,
     start_event(conn, uuid, request_id, event, host=host, now=now)
     finish_events(conn, uuid, request_id, only=event, details=text)
     set_message(conn, uuid, request_id, text)
+
+
+def recent_request(conn: Connection, user_id: str, prefix: str) -> tuple[str, str] | None:
+    """Return the ID and the server of the user's request whose ID begins so. It has no index, so only the newest are read."""
+    newest = conn.scalar(sa.select(sa.func.max(_a.id))) or 0
+    matching = _a.id > newest - _RECENT_ACTIONS, _a.user_id == user_id, _a.request_id.startswith(prefix)
+    row = conn.execute(sa.select(_a.request_id, _a.instance_uuid).where(*matching).order_by(_a.id).limit(1)).first()
+    return (row.request_id, row.instance_uuid) if row else None

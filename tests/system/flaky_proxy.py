@@ -10,8 +10,9 @@ _BUSY = b'{"serviceUnavailable": {"code": 503, "message": "The database is busy.
 
 
 class Proxy(http.server.ThreadingHTTPServer):
-    """``fault(method, path)`` returns "503", "drop" or None. ``after(method, path)`` runs before a response is passed on.
+    """``fault(method, path)`` returns "503", "drop" or None, or else "lose" or "504" for a request that is passed on.
 
+    ``after(method, path)`` runs before a response is passed on.
     ``rewrite(path, content)`` returns the response's body. ``headers`` replace its own, and None removes one.
     """
 
@@ -33,7 +34,7 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         fault = self.server.fault(self.command, self.path)
         if fault == "503":
             self.answer(503, [("Content-Length", len(_BUSY))], _BUSY)
-        elif fault is None:
+        elif fault != "drop":
             with closing(http.client.HTTPConnection(self.server.target)) as service, suppress(ConnectionError):
                 service.request(self.command, self.path, body, dict(self.headers))
                 reply = service.getresponse()
@@ -45,7 +46,10 @@ class _Handler(http.server.BaseHTTPRequestHandler):
                     if value is not None:
                         reply.headers[name] = value
                 self.server.after(self.command, self.path)
-                self.answer(reply.status, reply.getheaders(), content)
+                if fault == "504":
+                    self.answer(504, [], b"<h1>Gateway Time-out</h1>")
+                elif fault is None:
+                    self.answer(reply.status, reply.getheaders(), content)
 
     do_GET = do_POST = do_PUT = do_DELETE = forward
 

@@ -101,7 +101,7 @@ def test_a_long_outage_ends_a_wait_with_the_code_that_the_help_names(site, proxy
     monkeypatch.setattr(polling, "OUTAGE_SECONDS", 0)
     proxy.fault = lambda method, path: "503"
     assert "was unavailable" in site.type("start", "train", "--url", proxy.url, code=4).err
-    site.type("logs", "train", "--url", proxy.url, "--wait", code=125)
+    site.type("logs", "train", "--url", proxy.url, "--wait", code=124)
 
 
 def test_a_service_that_has_never_answered_is_not_awaited(site, proxy):

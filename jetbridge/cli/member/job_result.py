@@ -16,6 +16,8 @@ from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
 from jetbridge.cli.shared.output import cell, print_json
 from jetbridge.cli.shared.own_servers import command_for
 from jetbridge.cli.shared.sentences import is_waiting, while_waiting
+from jetbridge.client.lost_replies import OutcomeUnknown
+from jetbridge.client.polling import LongOutage
 from jetbridge.client.waiting import BOOTING
 
 if TYPE_CHECKING:
@@ -26,6 +28,8 @@ if TYPE_CHECKING:
 
 NO_EXIT_CODE = 125
 """For a job that was refused, interrupted or not run. `docker run` and `timeout` also use it for a failure of their own."""
+OUTCOME_UNKNOWN = 124
+"""For a job that may go on, because the service has stopped answering. `timeout` also uses it when it gives up."""
 
 Wait = Annotated[
     bool, typer.Option("--wait", help="Wait for the job, print the end of its log, and exit with its code.")
@@ -72,7 +76,7 @@ def own_failures_apart(wait: bool) -> Iterator[None]:
         yield
     except CliError as error:
         if wait and error.code != USAGE:
-            error.code = NO_EXIT_CODE
+            error.code = OUTCOME_UNKNOWN if isinstance(error, (OutcomeUnknown, LongOutage)) else NO_EXIT_CODE
         raise
 
 

@@ -70,7 +70,8 @@ def run(
       jetbridge run train --wait -- bash -c 'cd project && make results'
 
     [bold]Exit codes[/bold] with --wait: the job's own, or 125 if it has none, as when it
-    is refused or interrupted. A wrong command line gives 2.
+    is refused or interrupted. 124 means that the service has stopped
+    answering, and the job may go on. A wrong command line gives 2.
     """
     job_result.check_command(command)
     if queue is not None and parse_wait(queue) is None:
@@ -80,6 +81,7 @@ def run(
     with job_result.own_failures_apart(wait):
         client, uuid = _connect(service, name, wait)
         request = job_submission.Request(name, command, queue, duration, stay, replace, yes, folder)
+        watch.outlast_outages(client)
         with durations.advice_on_refusal(name, duration):
             job = job_submission.submit(service, client, uuid, request)
         job_result.report_submitted(client, uuid, name, job, wait=wait, as_json=as_json)
@@ -111,6 +113,7 @@ def logs(
       jetbridge logs train --json | jq .exit_code
 
     [bold]Exit codes[/bold] with --wait or --follow: the job's own, or 125 if it has none.
+    124 means that the service has stopped answering.
     """
     if follow and as_json:
         raise CliError("--follow prints the job's own output. For JSON after the job, give --wait instead", USAGE)

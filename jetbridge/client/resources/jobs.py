@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
+from jetbridge.client.lost_replies import AcceptedWithoutReply
 from jetbridge.client.resources import V1, Resource
 from jetbridge.client.session import segment
 
@@ -31,7 +32,12 @@ class Jobs(Resource):
         ``duration`` is how long its turn lasts at most. With ``replace``, it takes the place of a queued job.
         The job runs in a copy of ``folder``, which ``jetbridge.client.job_folder.pack`` makes.
         """
-        return self._post(uuid, command, folder, wait=wait, stay=stay, duration=duration, replace=replace)["job"]
+        try:
+            return self._post(uuid, command, folder, wait=wait, stay=stay, duration=duration, replace=replace)["job"]
+        except AcceptedWithoutReply:
+            if job := self.show(uuid):
+                return job
+            raise
 
     def submit_through_ssh(
         self, uuid: str, command: Sequence[str], *, duration: str | None = None, folder: JobFolder | None = None

@@ -5,9 +5,11 @@ from __future__ import annotations
 import builtins
 import re
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from jetbridge.client.errors import NOT_FOUND, ClientError
+from jetbridge.client.lost_replies import AcceptedWithoutReply
 from jetbridge.client.resources import COMPUTE, V1, Resource
 from jetbridge.client.resources.flavors import Flavors
 from jetbridge.client.resources.images import Images
@@ -205,14 +207,18 @@ class Servers(Resource):
             body["jetbridge:job"], query = job_request(job, job_folder)
         if duration is not None:
             body["jetbridge:duration"] = duration
-        return str(self._session.post(f"{COMPUTE}/servers", body, version=version, query=query)["server"]["id"])
+        try:
+            return str(self._session.post(f"{COMPUTE}/servers", body, version=version, query=query)["server"]["id"])
+        except AcceptedWithoutReply as accepted:
+            return accepted.server_id
 
     def delete(self, uuid: str, *, forever: bool = False) -> None:
         """Request the deletion of a server. ``forever`` erases its disks at once, also if it is deleted already."""
-        if forever:
-            self.action(uuid, {"forceDelete": None})
-        else:
-            self._session.send("DELETE", _compute_path(uuid), {})
+        with suppress(AcceptedWithoutReply):
+            if forever:
+                self.action(uuid, {"forceDelete": None})
+            else:
+                self._session.send("DELETE", _compute_path(uuid), {})
 
     def preview_delete(self, uuid: str) -> DeletionPreview:
         """Return for how long a delete could be taken back."""
@@ -263,7 +269,8 @@ class Servers(Resource):
 
     def request(self, uuid: str, action: Mapping[str, Any]) -> str:
         """Request an action, and return the request's ID for ``outcome``."""
-        self.action(uuid, action)
+        with suppress(AcceptedWithoutReply):
+            self.action(uuid, action)
         return self._session.last_request_id
 
     def history(self, uuid: str, *, limit: int | None = None) -> builtins.list[dict[str, Any]]:

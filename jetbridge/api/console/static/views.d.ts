@@ -92,6 +92,7 @@ type Results = {
   "GET /jetbridge/v1/quotas/{}": ProjectQuotas;
   "PUT /jetbridge/v1/quotas/{}": ProjectQuotas;
   "GET /jetbridge/v1/recipes": RecipeList;
+  "GET /jetbridge/v1/requests/{}": RequestOutcome;
   "GET /jetbridge/v1/reservations": ReservationList;
   "POST /jetbridge/v1/reservations": CreatedReservation;
   "GET /jetbridge/v1/reservations/{}": ReservationResult;
@@ -1782,6 +1783,14 @@ type RefusedDestination = {
 type RefusedDestinationList = {
   refused: RefusedDestination[];
   unread_hosts: Record<string, string>;
+};
+
+type RequestOutcome = {
+  state: "running" | "answered" | "accepted" | "unknown";
+  request_id: string | null;
+  status: number | null;
+  body: string | null;
+  server_id: string | null;
 };
 
 type RequestOverLimit = {
