@@ -258,6 +258,9 @@ class TestKeys:
     def test_a_key_outside_the_ssh_folder_is_named_in_the_login_command(self, site, home):
         output = site.type("launch", "train", "--until-running", "--key-file", keygen(home / "key"))
         assert f"jetbridge ssh train -- -i {home}/key\n" in output.out
+        (home / "key").unlink()  # only an agent has it
+        output = site.type("launch", "train", "--until-running", "--key-file", home / "key.pub")
+        assert f"jetbridge ssh train -- -i {home}/key.pub\n" in output.out
 
     def test_no_key_is_created_against_the_users_will(self, site, home):
         assert "--key-file" in site.type("launch", "train", "--no-driver", answers="n\n", code=2).err
