@@ -15,6 +15,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.tables import claims, compute_nodes, device_holdings, instances
+from jetbridge.model.device_category import Category
 
 PCI, PORT, VGPU, ACCELERATOR = "pci", "port", "vgpu", "accelerator"
 MAX_RECENT = 500
@@ -46,6 +47,7 @@ class Device(NamedTuple):
     address: str
     model: str
     resource_class: str
+    category: str
 
 
 _h = device_holdings.c
@@ -145,9 +147,12 @@ def ended_since(conn: Connection, time: datetime) -> set[tuple[str, str]]:
     return {(host, address) for host, address in conn.execute(sa.select(_h.host, _h.address).where(_h.ended_at > time))}
 
 
-def in_period(conn: Connection, start: datetime, end: datetime, project_id: str | None = None) -> Iterator[Holding]:
-    """Yield the holdings that overlap the period, without loading them all at once."""
+def in_period(
+    conn: Connection, start: datetime, end: datetime, category: Category, project_id: str | None = None
+) -> Iterator[Holding]:
+    """Yield the category's holdings that overlap the period, without loading them all at once."""
     query = _HOLDINGS.where(_h.started_at < end, sa.or_(_h.ended_at.is_(None), _h.ended_at > start))
+    query = query.where(_h.category == category.value)
     if project_id is not None:
         query = query.where(_h.project_id == project_id)
     return (Holding(*row) for row in conn.execute(query.execution_options(yield_per=1000)))

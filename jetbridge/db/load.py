@@ -13,7 +13,6 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.batches import LookupQuery, batches, one_of
-from jetbridge.db.holdings import PORT
 from jetbridge.db.tables import (
     NOT_DELETED,
     builds,
@@ -24,6 +23,7 @@ from jetbridge.db.tables import (
     load_history,
     server_load,
 )
+from jetbridge.model.device_category import Category
 from jetbridge.model.idle import RELEASABLE, WARNING_ACTION, Idleness
 from jetbridge.model.load import HISTORY, Load, Sample, merged, step_of
 from jetbridge.model.operation import UNFINISHED
@@ -77,7 +77,7 @@ _STEPS = sa.select(load_history).where(_p.instance_uuid.in_(_SERVERS), _p.start_
 _HOLDINGS = (
     sa.select(_h.id, _h.instance_uuid, _b.measured_seconds, _b.busy_seconds)
     .outerjoin_from(device_holdings, holding_load, sa.and_(_b.holding_id == _h.id, _b.day == _TIME))
-    .where(_h.instance_uuid.in_(_SERVERS), _h.ended_at.is_(None), _h.kind != PORT)
+    .where(_h.instance_uuid.in_(_SERVERS), _h.ended_at.is_(None), _h.category == Category.GPU.value)
 )
 
 

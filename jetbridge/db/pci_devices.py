@@ -19,6 +19,7 @@ from jetbridge.db.holdings import HOST, NODE, PCI, PORT, Device, History, with_o
 from jetbridge.db.tables import compute_nodes, device_holdings, instances, pci_devices, virtual_interfaces
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.claim import Claim
+from jetbridge.model.device_category import Category, of_function
 from jetbridge.pci.device import Condition, DeviceType, PciDevice, Status
 from jetbridge.pci.existing import Existing, withheld_note
 from jetbridge.pci.problem import problem_from_text
@@ -345,8 +346,13 @@ def _device(row: Row[Any]) -> PciDevice:
 
 def _describe(conn: Connection, row: Any) -> Device:
     ids = row.vendor_id, row.product_id
-    kind = PORT if row.for_port else PCI
-    return Device(kind, row.device_key, product_name(*ids), resource_class_name(row.resource_class, *ids))
+    if row.for_port:
+        kind, category = PORT, Category.PORT
+    else:
+        pci_class = decoded(row.extra_info).get("class") or ""
+        kind, category = PCI, of_function(row.vendor_id, pci_class, wiring_from_text(row.wiring))
+    resource_class = resource_class_name(row.resource_class, *ids)
+    return Device(kind, row.device_key, product_name(*ids), resource_class, category.value)
 
 
 _FOR_PORT = sa.exists().where(
@@ -354,7 +360,7 @@ _FOR_PORT = sa.exists().where(
 )
 _HISTORY = History(
     with_owner(pci_devices, HOST, _t.address, _t.vendor_id, _t.product_id, _t.resource_class)
-    .add_columns(_FOR_PORT.label("for_port"))
+    .add_columns(_t.extra_info, _t.wiring, _FOR_PORT.label("for_port"))
     .where(_t.compute_node_id == NODE, _t.deleted == 0),
     _describe,
     device_holdings.c.host == HOST,

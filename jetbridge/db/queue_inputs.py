@@ -14,7 +14,6 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.batches import LookupQuery
-from jetbridge.db.holdings import PORT
 from jetbridge.db.tables import (
     NOT_DELETED,
     builds,
@@ -24,6 +23,7 @@ from jetbridge.db.tables import (
     time_limits,
     unused_reservations,
 )
+from jetbridge.model.device_category import Category
 from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.model.time_limit import Timer
 from jetbridge.model.waiting import PREEMPTIBLE_KEY
@@ -49,7 +49,7 @@ _PREEMPTIBLE = sa.select(flavor_extra_specs.c.key).where(flavor_extra_specs.c.ke
 _u = unused_reservations.c
 _USES = (
     sa.select(_h.project_id, _h.user_id, sa.literal_column("1", sa.Integer), _h.started_at, _h.ended_at).where(
-        _h.kind != PORT
+        _h.category.not_in((Category.PORT.value, Category.COMPANION.value))
     ),
     sa.select(_u.project_id, _u.user_id, _u.devices, _u.started_at, _u.ended_at),
 )

@@ -16,10 +16,19 @@ from jetbridge.db.batches import FilterableQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.holdings import ACCELERATOR, Device, History, with_owner
-from jetbridge.db.tables import attach_handles, claims, compute_nodes, device_holdings, instances, server_arqs
+from jetbridge.db.tables import (
+    accelerators,
+    attach_handles,
+    claims,
+    compute_nodes,
+    device_holdings,
+    instances,
+    server_arqs,
+)
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.accelerator import ServerArq
 from jetbridge.model.claim import Role
+from jetbridge.model.device_category import of_accelerator
 
 _t = server_arqs.c
 
@@ -189,15 +198,18 @@ def _describe(conn: Connection, row: Any) -> Device:
     model = product_name(ids[1], ids[2]) if ids else decoded(row.attach_info).get("asked_type") or row.profile
     groups = [group for spec in request_specs.get_many(conn, [row.instance_uuid]).values() for group in spec.groups]
     classes = (name for group in groups if group.requester_id == row.requester_id for name in group.resources)
-    return Device(ACCELERATOR, row.address or row.device_key, model, next(classes, ""))
+    resource_class = next(classes, "")
+    category = of_accelerator(row.device_type, resource_class)
+    return Device(ACCELERATOR, row.address or row.device_key, model, resource_class, category.value)
 
 
 # The identity of a PCI function starts with its address. A mediated device has none.
 DEVICE_KEY = sa.func.coalesce(sa.func.substr(_t.identity, 1, 12), _t.handle_uuid, _t.arq_uuid)
 _HISTORY = History(
     with_owner(server_arqs, _t.hostname, DEVICE_KEY, _t.identity, _t.attach_info, _t.requester_id, _t.profile)
-    .add_columns(attach_handles.c.address)
+    .add_columns(attach_handles.c.address, accelerators.c.device_type)
     .outerjoin(attach_handles, attach_handles.c.uuid == _t.handle_uuid)
+    .outerjoin(accelerators, accelerators.c.id == attach_handles.c.accelerator_id)
     .where(_t.instance_uuid == sa.bindparam("server"), _t.attach_type.is_not(None), _t.hostname.is_not(None)),
     _describe,
     device_holdings.c.instance_uuid == sa.bindparam("server"),

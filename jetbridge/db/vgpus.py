@@ -17,6 +17,7 @@ from jetbridge.db.holdings import HOST, NODE, VGPU, Device, History, with_owner
 from jetbridge.db.tables import compute_nodes, device_holdings, instances, vgpus
 from jetbridge.mdev.values import Kind, State, Vgpu, address_of
 from jetbridge.model.claim import Claim
+from jetbridge.model.device_category import Category
 
 _t = vgpus.c
 
@@ -133,7 +134,8 @@ def _vgpu(row: Row[Any]) -> Vgpu:
 
 def _describe(conn: Connection, row: Any) -> Device:
     names = {kind.type: kind.name for card in vgpu_cards.of_node(conn, row.compute_node_id) for kind in card.types}
-    return Device(VGPU, address_of(row.card) or row.card, names.get(row.type) or row.type, row.resource_class)
+    model = names.get(row.type) or row.type
+    return Device(VGPU, address_of(row.card) or row.card, model, row.resource_class, Category.GPU.value)
 
 
 _OWNED = with_owner(vgpus, HOST, _t.uuid, _t.compute_node_id, _t.card, _t.type, _t.resource_class)

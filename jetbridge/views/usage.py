@@ -5,6 +5,7 @@ from typing import Literal
 from typing_extensions import TypedDict
 
 Grouping = Literal["project", "user", "model", "class", "server", "day"]
+UsageCategory = Literal["gpu", "other", "drive", "port"]
 
 UsageGroup = TypedDict(
     "UsageGroup",
@@ -47,7 +48,11 @@ class UsageReport(TypedDict):
     start: str
     end: str
     by: list[Grouping]
+    category: UsageCategory
+    """The devices whose hours are in ``rows``, ``total_hours`` and ``unused_reservations``."""
     total_hours: float
     rows: list[UsageRow]
+    other_categories: dict[str, float]
+    """The total hours of each other category that has any."""
     unused_reservations: list[UnusedReservation]
     """The hours that were reserved and not used. They count in the queue, but not in ``rows`` or ``total_hours``."""

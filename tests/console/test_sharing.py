@@ -17,7 +17,7 @@ def test_a_member_sees_the_usage_and_quota_of_their_own_project(page, cloud):
     sign_in(page, cloud, "member", "usage")
     page.get_by_label("Grouping").select_option("project")
     expect(page.locator("td[data-label=Project]")).to_have_text(["vision"])
-    assert 48 <= float(page.locator("td[data-label=Device-hours]").inner_text()) < 49
+    assert 48 <= float(page.locator("td[data-label=GPU-hours]").inner_text()) < 49
     expect(page.locator(".plot i")).to_have_count(3)
 
     quota = f"{cloud.url}/jetbridge/v1/quotas/vision"

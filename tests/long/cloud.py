@@ -6,8 +6,9 @@ import random
 import re
 import sqlite3
 from collections.abc import Callable, Collection
-from contextlib import suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import replace
+from datetime import timedelta
 from functools import partial
 from pathlib import Path
 
@@ -68,11 +69,18 @@ class TeamCloud(SimulatedCloud):
         """The operations so far, each with its changing requests and their responses."""
         self.slow_hosts: Callable[[], Collection[str]] = tuple
         """Returns the hosts whose cleaners the admin holds up. No wait would see those end."""
+        self.during_jump: Callable[[timedelta], AbstractContextManager[None]] = lambda period: nullcontext()
+        """Encloses each jump of the clock."""
         self._quiet_at: tuple | None = None
 
     def start(self) -> None:
         self.disconnect()
         super().start()
+
+    def advance(self, **period: float) -> None:
+        self.run_until_rest()
+        with self.during_jump(timedelta(**period)):
+            super().advance(**period)
 
     def send(self, user: str, method: str, path: str, body: object = None, **more) -> httpx.Response:
         url = path if path.startswith(("/servers", "/os-", "/flavors")) else f"{self.url}{path}"

@@ -18,6 +18,7 @@ Besides the invariants, ``audit`` and the log, the team checks these properties,
 - A stated duration ends its turn, and is not extended while the first request waits for it (``durations.py``).
 - No member starves: one who has nothing is not passed by an equal request of a colleague who has used more
   (``fairness.py``).
+- The usage report has each project's GPU-hours, without the cards' audio functions (``gpu_hours.py``).
 - The owner of a reservation that is not at risk can start. Only a fault, or a host that leaves the service, puts one at
   risk.
 - A host's usage increases only in a workflow that schedules, or that declares what it takes.
@@ -51,6 +52,7 @@ from tests.long.admin import Admin
 from tests.long.cloud import TeamCloud
 from tests.long.facts import RESERVATIONS, Facts
 from tests.long.fleet import ADMIN, FLAVORS, HOSTS, MEMBERS, Site
+from tests.long.gpu_hours import GpuHours
 from tests.long.hardware import Hardware
 from tests.long.idleness import laze
 from tests.long.members import Members
@@ -101,6 +103,7 @@ class Driver:
         self._reservations = Reservations(cloud, self.admin, self.members, self.properties, self.counts)
         self.notices = Notices(cloud, self.counts)
         self.hardware = Hardware(cloud, self.admin, self.properties, self.counts)
+        cloud.during_jump = GpuHours(cloud, self.counts).during_jump
         self._privacy = Privacy(cloud, self.counts)
         self._jobs = self.members.jobs
         self._sentences = Sentences(cloud, self.counts)

@@ -23,6 +23,7 @@ ADDED_CARD = "0000:04:00.0"
 """The GPU of a host with "one more"."""
 MOVED_CARD = "0000:06:00.0"
 """Where "a moved card" has put ``CARD``."""
+AUDIO = {"vendor_id": "10de", "product_id": "10f8"}
 NVME = {"vendor_id": "144d", "product_id": "a80a"}
 PF = {"vendor_id": "15b3", "product_id": "1017"}
 VF = {"vendor_id": "15b3", "product_id": "1018"}
@@ -79,6 +80,7 @@ _CHANGED_DEVICES = {
     "a fallen card": _with_first(off_bus=True),
     "one more": lambda devices: [*devices, gpu(4)],
 }
+_CARDS_WITH_AUDIO = (CARD, ADDED_CARD, MOVED_CARD)
 _MEMORY_FACTORS = {"less memory": 0.5, "more memory": 2}
 REBUILDS = ("one more", "a card less", "a moved card", *_MEMORY_FACTORS)
 """The changes for which an admin shuts a host down and opens it."""
@@ -245,14 +247,14 @@ def content(
     """Return the fleet file's content. ``hardware`` maps each host to an entry of ``HARDWARE``."""
     hosts = [_host(site, name, hardware[name], cleaner) for name in HOSTS if name not in dead]
     if site.defaults:
-        return {"hosts": hosts, "config": {"pci": {"device_spec": [T4], "alias": [T4_ALIAS]}}}
+        return {"hosts": hosts, "config": {"pci": {"device_spec": [T4, AUDIO], "alias": [T4_ALIAS]}}}
     aliases = [
         T4_ALIAS,
         {"name": "NVME", **NVME, "device_type": "type-PCI"},
         {"name": "VF", **VF, "device_type": "type-VF"},
         {"name": "PF", **PF, "device_type": "type-PF"},
     ]
-    specs = [T4, NVME, VF] if site.in_placement else [T4, NVME, VF, PF]
+    specs = [T4, AUDIO, NVME, VF] if site.in_placement else [T4, AUDIO, NVME, VF, PF]
     config = {
         "pci": {"device_spec": specs, "alias": aliases, "report_in_placement": site.in_placement},
         "filter_scheduler": {"pci_in_placement": site.in_placement},
@@ -263,12 +265,20 @@ def content(
     return {"hosts": hosts, "config": config}
 
 
+def _with_audio(devices: list[dict]) -> list[dict]:
+    cards = [card for card in devices if card["address"] in _CARDS_WITH_AUDIO and T4.items() <= card.items()]
+    audio = [
+        {**card, **AUDIO, "address": card["address"].removesuffix("0") + "1", "class": "0x040300"} for card in cards
+    ]
+    return devices + audio
+
+
 def _host(site: Site, name: str, hardware: str, cleaner: str | None) -> dict[str, Any]:
     memory_mb = site.memory_mb(name, hardware)
     entry: dict[str, Any] = {
         "name": name,
         "disk_gb": DISK_GB[name],
-        "devices": _CHANGED_DEVICES.get(hardware, list)(site.devices(name)),
+        "devices": _with_audio(_CHANGED_DEVICES.get(hardware, list)(site.devices(name))),
         "simulate": (_SIMULATED | _ONLY_IN_SITUATIONS).get(hardware, {"delay": _COPIES}),
         "config": {"pci": {"cleaner": f"{cleaner} {name}"}} if cleaner and not site.defaults else {},
     }

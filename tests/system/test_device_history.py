@@ -20,7 +20,7 @@ EVERY_KIND = fleet(
     accelerator={"device_spec": [{**V100, "type": "GPU"}]},
 )
 OPEN_HOLDINGS = (
-    "SELECT kind, model, resource_class, address, device_key, host, instance_uuid, server_name, project_id, user_id"
+    "SELECT kind, model, resource_class, category, address, device_key, host, instance_uuid, server_name, project_id, user_id"
     " FROM device_holdings WHERE ended_at IS NULL ORDER BY kind"
 )
 
@@ -52,11 +52,15 @@ def check_console_data(cloud, server):
 
 
 def rerun_holdings_migration(cloud):
-    (path,) = Path(versions.__file__).parent.glob("*_device_holdings.py")
+    def migration(name):
+        (path,) = Path(versions.__file__).parent.glob(f"*_{name}.py")
+        return importlib.import_module(f"{versions.__name__}.{path.stem}")
+
     engine = sa.create_engine(cloud.database_url)
     with engine.begin() as conn, Operations.context(MigrationContext.configure(conn)) as op:
         op.drop_table("device_holdings")
-        importlib.import_module(f"{versions.__name__}.{path.stem}").upgrade()
+        migration("device_holdings").upgrade()
+        migration("device_categories").categorise_holdings(conn)
     engine.dispose()
 
 

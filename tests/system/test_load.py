@@ -107,7 +107,7 @@ def test_usage_gives_busy_hours_beside_held_hours(loads, jetbridge):
     assert hours == pytest.approx([4, 4, 1], abs=2 if crosses_midnight else 0.1)
     assert (rows[unknown]["busy_hours"], rows[unknown]["measured_hours"]) == (None, 0)
     table = [line.split() for line in jetbridge("usage", "--by", "server").splitlines()]
-    assert table[0] == ["SERVER", "DEVICE-HOURS", "BUSY", "MEASURED"]
+    assert table[0] == ["SERVER", "GPU-HOURS", "BUSY", "MEASURED"]
     assert next(row for row in table if row[0] == "dark")[2] == "-"
 
 

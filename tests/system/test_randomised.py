@@ -49,6 +49,7 @@ def test_the_invariants_hold_after_every_random_operation(tmp_path: Path) -> Non
     assert run.failure is None, run.output
     for event in ("preemptions", "idle releases", "reserved starts demanded", "died", "backed up build", "restored"):
         assert run.counts[event], run.output
+    assert run.counts["GPU-hours compared beside audio"], run.output
     assert run.counts["notices: turn"], run.output
     assert run.counts["notices: release"], run.output
 

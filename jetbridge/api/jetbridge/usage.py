@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime, timedelta
+from typing import cast
 
 from fastapi import APIRouter
 
@@ -16,10 +17,12 @@ from jetbridge.api.results import returns
 from jetbridge.api.times import parse_time
 from jetbridge.db import holdings, load, unused_reservations
 from jetbridge.db.clock import utcnow
+from jetbridge.db.connection import Connection
 from jetbridge.db.holdings import Holding
 from jetbridge.errors import Invalid
+from jetbridge.model.device_category import COUNTED, Category
 from jetbridge.quota.device_hours import GROUPINGS, busy_hours, device_hours
-from jetbridge.views.usage import Grouping, UnusedReservation, UsageGroup, UsageReport, UsageRow
+from jetbridge.views.usage import Grouping, UnusedReservation, UsageCategory, UsageGroup, UsageReport, UsageRow
 
 router = APIRouter(prefix=PREFIX)
 
@@ -32,8 +35,13 @@ def usage(
     end: str | None = None,
     by: str = "project,user,model",
     project: str | None = None,
+    category: str = "gpu",
 ) -> UsageReport:
-    """Report the device hours between ``start`` and ``end``, in ``rows`` that are grouped as ``by`` says."""
+    """Report the GPU-hours between ``start`` and ``end``, in ``rows`` that are grouped as ``by`` says.
+
+    ``category`` chooses other devices instead: ``drive``, ``port``, or ``other``, such as FPGAs.
+    """
+    chosen = _category(category)
     groupings, (period_start, period_end) = _groupings(by), _period(start, end)
     if project:
         scope: str | None = names.project_id(call, project)
@@ -41,17 +49,18 @@ def usage(
         scope = None if call.allowed("jetbridge:usage:all_projects") else call.context.project
     servers: dict[str, str] = {}
     with call.services.database.read() as conn:
-        found = holdings.in_period(conn, period_start, period_end, scope)
+        found = holdings.in_period(conn, period_start, period_end, chosen, scope)
         hours = device_hours(
             _collect_server_names(found, servers) if "server" in groupings else found,
             period_start,
             period_end,
             groupings,
         )
-        times = load.busy_times(conn, period_start, period_end, scope)
-        again = holdings.in_period(conn, period_start, period_end, scope) if times else ()
+        times = load.busy_times(conn, period_start, period_end, scope) if chosen is Category.GPU else {}
+        again = holdings.in_period(conn, period_start, period_end, chosen, scope) if times else ()
         busy = busy_hours(again, times, (period_start, period_end), groupings, utcnow())
-        unused = unused_reservations.overlapping(conn, period_start, period_end, scope)
+        unused = unused_reservations.overlapping(conn, period_start, period_end, chosen, scope)
+        others = _other_totals(conn, period_start, period_end, chosen, scope)
     rows: list[UsageRow] = []
     for key, value in hours.items():
         group = _group_view(zip(groupings, key, strict=True), names, servers)
@@ -62,10 +71,23 @@ def usage(
         "start": timestamp(period_start),
         "end": timestamp(period_end),
         "by": groupings,
+        "category": cast(UsageCategory, chosen.value),
         "total_hours": sum(hours.values()),
         "rows": rows,
+        "other_categories": others,
         "unused_reservations": _unused_views(unused, period_start, period_end, names),
     }
+
+
+def _other_totals(
+    conn: Connection, start: datetime, end: datetime, chosen: Category, project_id: str | None
+) -> dict[str, float]:
+    totals = {}
+    for category in COUNTED:
+        if category is not chosen:
+            held = holdings.in_period(conn, start, end, category, project_id)
+            totals[category.value] = sum(device_hours(held, start, end, by=()).values())
+    return {category: hours for category, hours in totals.items() if hours}
 
 
 def _unused_views(
@@ -84,7 +106,7 @@ def _unused_views(
                 "device_hours": 0,
             }
         length = min(each.ended_at or end, end) - max(each.started_at, start)
-        views[each.reservation_uuid]["device_hours"] += each.devices * max(length / timedelta(hours=1), 0)
+        views[each.reservation_uuid]["device_hours"] += each.counted_devices * max(length / timedelta(hours=1), 0)
     return list(views.values())
 
 
@@ -108,6 +130,12 @@ def _collect_server_names(found: Iterable[Holding], names: dict[str, str]) -> It
     for holding in found:
         names[holding.instance_uuid] = holding.server_name
         yield holding
+
+
+def _category(text: str) -> Category:
+    if text not in COUNTED:
+        raise Invalid(f"Invalid category={text!r}: use one of {', '.join(COUNTED)}.")
+    return Category(text)
 
 
 def _groupings(text: str) -> list[Grouping]:

@@ -22,6 +22,13 @@ if TYPE_CHECKING:
     from jetbridge.views.usage import UsageReport, UsageRow
 
 _HOURS = ("device_hours", "busy_hours", "measured_hours")
+_DEVICES = {
+    "gpu": ("GPU", "GPU-hours"),
+    "drive": ("drive", "hours of drives"),
+    "port": ("network device", "hours of network devices"),
+    "other": ("other device", "hours of other devices"),
+}
+"""Each category's device and unit."""
 _NOT_TEXT = re.compile(r"\s*(?:[=+\-@'\uff1d\uff0b\uff0d\uff20].*|[\d.][\d\s.,:/%e+-]*|true|false)", re.IGNORECASE)
 """Cells that a spreadsheet reads as a formula, number, date or boolean."""
 
@@ -36,13 +43,17 @@ def usage(
     month: Annotated[str | None, typer.Option(help="One calendar month in UTC, such as 2026-03.")] = None,
     by: Annotated[str, typer.Option(help="Any of project, user, model, class, server, day.")] = "project,user,model",
     project: Annotated[str | None, typer.Option(help="Only this project, by name or id.")] = None,
+    category: Annotated[
+        str, typer.Option(help="The devices to count: gpu, drive, port, or other, such as FPGAs.")
+    ] = "gpu",
     as_csv: Annotated[bool, typer.Option("--csv", help="Print CSV.")] = False,
     as_json: Json = False,
 ) -> None:
-    """Show device-hours for a period.
+    """Show GPU-hours for a period.
 
-    A device counts while a server holds it, also if the server is stopped or
-    has since been deleted. Admins see all projects, and members their own.
+    A GPU or vGPU counts while a server holds it, also if the server is stopped
+    or has since been deleted. Its audio and USB functions and NVSwitches come
+    with it. Admins see all projects, and members their own.
 
     MEASURED are the hours for which the server's GPU load is known, and BUSY
     those of them in which its GPUs worked. Hours that were reserved and not used
@@ -54,7 +65,7 @@ def usage(
 
       jetbridge usage --month 2026-03 --csv > march.csv
     """
-    from jetbridge.cli.shared.output import note, print_json, print_table
+    from jetbridge.cli.shared.output import note, print_json
 
     if as_csv and as_json:
         raise CliError("give either --csv or --json", USAGE)
@@ -66,32 +77,41 @@ def usage(
         start = start and with_zone("--start", start)
         end = end and with_zone("--end", end)
     client = service.connect()
-    report = client.usage.report(start=start, end=end, by=by, project=project)
+    report = client.usage.report(start=start, end=end, by=by, project=project, category=category)
     if as_json:
         print_json(report)
     elif as_csv:
         write_csv(report)
     else:
-        period = f"from {local_time(report['start'])} to {local_time(report['end'])}"
-        rows = [(*(row[name] for name in report["by"]), *_hours(row, "{:.2f}".format)) for row in report["rows"]]
-        print_table(
-            [*map(str.upper, report["by"]), "DEVICE-HOURS", "BUSY", "MEASURED"],
-            rows,
-            empty=f"no device was held {period}",
-        )
-        if rows:
-            note(f"{report['total_hours']:.2f} device-hours {period}")
-        _note_unused(report)
+        _print_report(report)
+    if not as_json:
+        for name, hours in report["other_categories"].items():
+            note(f"not included: {hours:.2f} {_DEVICES[name][1]}. Show them with --category {name}")
 
 
-def _note_unused(report: UsageReport) -> None:
+def _print_report(report: UsageReport) -> None:
+    from jetbridge.cli.shared.output import note, print_table
+
+    device, unit = _DEVICES[report["category"]]
+    period = f"from {local_time(report['start'])} to {local_time(report['end'])}"
+    rows = [(*(row[name] for name in report["by"]), *_hours(row, "{:.2f}".format)) for row in report["rows"]]
+    heading = "GPU-HOURS" if report["category"] == "gpu" else "HOURS"
+    print_table(
+        [*map(str.upper, report["by"]), heading, "BUSY", "MEASURED"], rows, empty=f"no {device} was held {period}"
+    )
+    if rows:
+        note(f"{report['total_hours']:.2f} {unit} {period}")
+    _note_unused(report, unit)
+
+
+def _note_unused(report: UsageReport, unit: str) -> None:
     from jetbridge.cli.shared.output import cell, note
 
     hours: dict[tuple[str, str], float] = defaultdict(float)
     for each in report["unused_reservations"]:
         hours[each["project"], each["user"]] += each["device_hours"]
     for (project, user), total in sorted(hours.items()):
-        note(f"reserved and not used by {cell(user)} of {cell(project)}: {total:.2f} device-hours")
+        note(f"reserved and not used by {cell(user)} of {cell(project)}: {total:.2f} {unit}")
 
 
 def write_csv(report: UsageReport) -> None:

@@ -12,8 +12,19 @@ if TYPE_CHECKING:
 
 class Usage(Resource):
     def report(
-        self, *, start: str | None = None, end: str | None = None, by: str | None = None, project: str | None = None
+        self,
+        *,
+        start: str | None = None,
+        end: str | None = None,
+        by: str | None = None,
+        project: str | None = None,
+        category: str | None = None,
     ) -> UsageReport:
-        """Return the hours of a period, by default this month. ``by`` has the groupings, separated by commas."""
-        result: UsageReport = self._session.get(f"{V1}/usage", start=start, end=end, by=by, project=project)
+        """Return the GPU-hours of a period, by default this month. ``by`` has the groupings, separated by commas.
+
+        ``category`` chooses other devices: drive, port or other.
+        """
+        result: UsageReport = self._session.get(
+            f"{V1}/usage", start=start, end=end, by=by, project=project, category=category
+        )
         return result

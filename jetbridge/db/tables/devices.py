@@ -253,6 +253,7 @@ device_holdings = Table(
     Column("resource_class", short_text(255), nullable=False),
     Column("started_at", moment(), nullable=False),
     Column("ended_at", moment(), index=True),  # None: still held
+    Column("category", short_text(16), nullable=False, server_default="gpu"),  # a model.device_category.Category
     Index("ix_device_holdings_host", "host", "ended_at"),
     Index("ix_device_holdings_server", "instance_uuid", "ended_at"),
 )

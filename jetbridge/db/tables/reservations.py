@@ -48,5 +48,7 @@ unused_reservations = Table(
     Column("devices", Integer, nullable=False),
     Column("started_at", moment(), nullable=False),
     Column("ended_at", moment(), index=True),  # None: still unused
+    Column("category", short_text(16), nullable=False, server_default="gpu"),  # a model.device_category.Category
+    Column("counted_devices", Integer, nullable=False, server_default="0"),  # those of the category
 )
 """The periods in which reserved devices were not used. Rows outlive their reservation."""

@@ -6,6 +6,7 @@ from collections import Counter
 
 from jetbridge.db import reservations, unused_reservations
 from jetbridge.db.connection import Connection
+from jetbridge.db.unused_reservations import Unused
 from jetbridge.model.reservation import Reservation
 from jetbridge.queueing.blockers import unused_places
 from jetbridge.queueing.state import State
@@ -33,4 +34,4 @@ def record(conn: Connection, state: State) -> None:
     for reservation, devices in changes(conn, state):
         unused_reservations.end(conn, reservation.id, state.now)
         if devices:
-            unused_reservations.begin(conn, reservation, devices, state.now)
+            unused_reservations.begin(conn, reservation, Unused(devices, counted_devices=devices), state.now)

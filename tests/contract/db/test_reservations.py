@@ -54,7 +54,9 @@ def test_a_purge_keeps_a_reservation_until_its_servers_are_released(database: Da
 
 def test_unused_hours_end_with_their_reservation_and_outlive_its_purge(database: Database) -> None:
     reservation, later = store_reservation(database), END + timedelta(days=1)
-    database.write(lambda conn: unused_reservations.begin(conn, reservation, 2, NOW))
+    database.write(
+        lambda conn: unused_reservations.begin(conn, reservation, unused_reservations.Unused(2, "gpu", 2), NOW)
+    )
     with database.read() as conn:
         assert queue_inputs.used_since(conn, later) == [("project", "user", 2, NOW, None)]
     database.write(lambda conn: reservations.close(conn, later))

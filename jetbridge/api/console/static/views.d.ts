@@ -2472,8 +2472,10 @@ type UsageReport = {
   start: string;
   end: string;
   by: ("project" | "user" | "model" | "class" | "server" | "day")[];
+  category: "gpu" | "other" | "drive" | "port";
   total_hours: number;
   rows: UsageRow[];
+  other_categories: Record<string, number>;
   unused_reservations: UnusedReservation[];
 };
 

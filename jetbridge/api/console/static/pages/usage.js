@@ -1,4 +1,4 @@
-// Device-hours for a period, as a chart by day and as totals.
+// GPU-hours, or those of other devices, for a period, as a chart by day and as totals.
 
 import { meter } from "../components/devices.js";
 import { launchButton } from "../components/flavors.js";
@@ -16,6 +16,13 @@ const DAY_MS = 86_400_000;
 const PERIODS = ["7", "30", "90"];
 /** @type {UsageReport["by"]} */
 const GROUPINGS = ["model", "project", "user"];
+/** @type {Record<string, {label: string, device: string, unit: string}>} */
+const CATEGORIES = {
+  gpu: { label: "GPUs", device: "GPU", unit: "GPU-hours" },
+  drive: { label: "Drives", device: "drive", unit: "Hours" },
+  port: { label: "Network devices", device: "network device", unit: "Hours" },
+  other: { label: "Other devices", device: "other device", unit: "Hours" },
+};
 /** The number of fill patterns. The smallest series share the last one. */
 const PATTERNS = 6;
 
@@ -33,19 +40,22 @@ function selection() {
   return {
     days: PERIODS.find((each) => each === query.get("days")) ?? "30",
     by: GROUPINGS.find((each) => each === query.get("by")) ?? "model",
+    category: Object.keys(CATEGORIES).find((each) => each === query.get("category")) ?? "gpu",
   };
 }
 
 async function load() {
-  const { days, by } = selection();
+  const { days, by, category } = selection();
   const dates = Array.from({ length: Number(days) }, (_, ago) =>
     new Date(Date.now() - ago * DAY_MS).toISOString().slice(0, 10),
   ).reverse();
-  const query = { start: `${dates[0]}T00:00:00Z`, by: `${by},day` };
-  const { rows, unused_reservations } = await get(`${OURS}/usage`, query);
+  const query = { start: `${dates[0]}T00:00:00Z`, by: `${by},day`, category };
+  const { rows, unused_reservations, other_categories } = await get(`${OURS}/usage`, query);
   return {
     dates,
     by,
+    category,
+    others: other_categories,
     unused: unused_reservations,
     rows: rows.map((row) => ({
       day: row.day ?? "",
@@ -59,9 +69,17 @@ async function load() {
 
 /** @param {Visit} visit */
 export default function usagePage({ signal }) {
-  const { days, by } = selection();
+  const { days, by, category } = selection();
   const report = live(signal, load, render, () => 300);
   const controls = [
+    h(
+      "select",
+      { name: "category", "aria-label": "Devices" },
+      options(
+        Object.entries(CATEGORIES).map(([name, { label }]) => [name, label]),
+        category,
+      ),
+    ),
     h(
       "select",
       { name: "days", "aria-label": "Period" },
@@ -89,24 +107,35 @@ export default function usagePage({ signal }) {
 }
 
 /** @param {Awaited<ReturnType<typeof load>>} data */
-const render = (data) => [heldCards(data), data.unused.length > 0 && unusedCard(data.unused)];
+const render = (data) => [
+  heldCards(data),
+  data.unused.length > 0 && unusedCard(data.unused, CATEGORIES[data.category].unit),
+  Object.keys(data.others).length > 0 && othersCard(data.others),
+];
 
-/** @param {UnusedReservation[]} unused */
-function unusedCard(unused) {
+/** @param {UsageReport["other_categories"]} others */
+function othersCard(others) {
+  const rows = Object.entries(others).map(([name, hours]) => [CATEGORIES[name].label, decimal(hours)]);
+  return card("Counted apart", table(["Devices", "Hours"], rows));
+}
+
+/** @param {UnusedReservation[]} unused @param {string} unit */
+function unusedCard(unused, unit) {
   const rows = unused.map((each) => [each.name || each.id, each.user, each.project, decimal(each.device_hours)]);
   return card(
     "Reserved and not used",
-    table(["Reservation", "Owner", "Project", "Device-hours"], rows),
+    table(["Reservation", "Owner", "Project", unit], rows),
     hint("Counts in the queue, but not in the totals"),
   );
 }
 
 /** @param {Awaited<ReturnType<typeof load>>} data */
-function heldCards({ dates, by, rows }) {
+function heldCards({ dates, by, rows, category }) {
+  const { device, unit: hoursName } = CATEGORIES[category];
   if (!rows.length)
     return card(
-      "Device-hours per day",
-      empty("No device was held in this period", "Choose a longer period, or start a server.", launchButton()),
+      `${hoursName} per day`,
+      empty(`No ${device} was held in this period`, "Choose a longer period, or start a server.", launchButton()),
     );
   const all = hoursOf(rows);
   const series = [...Map.groupBy(rows, (row) => row.name)]
@@ -134,7 +163,7 @@ function heldCards({ dates, by, rows }) {
   );
   const chart = h(
     "div",
-    { class: "chart hint", role: "img", "aria-label": `Device-hours per day by ${by}. The totals follow.` },
+    { class: "chart hint", role: "img", "aria-label": `${hoursName} per day by ${by}. The totals follow.` },
     h(
       "div",
       "scale",
@@ -154,11 +183,11 @@ function heldCards({ dates, by, rows }) {
     [hint(`${Math.round((100 * hoursOf(own)) / all)}%`), meter(hoursOf(own), all)],
   ]);
   return [
-    card("Device-hours per day", chart, hint(h("b", "", decimal(all)), " in total · days in UTC")),
+    card(`${hoursName} per day`, chart, hint(h("b", "", decimal(all)), " in total · days in UTC")),
     card(
       `Totals by ${by}`,
-      table([words(by), "Device-hours", "Busy", "Share"], totals),
-      hint("Export with jetbridge usage --csv"),
+      table([words(by), hoursName, "Busy", "Share"], totals),
+      hint(`Export with jetbridge usage --csv${category === "gpu" ? "" : ` --category ${category}`}`),
     ),
   ];
 }
