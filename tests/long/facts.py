@@ -10,15 +10,17 @@ from functools import cached_property
 from itertools import chain
 
 from jetbridge.db.clock import utcnow
-from tests.long.cloud import USERS, TeamCloud
-from tests.long.fleet import DISK_GB, FLAVORS, NVME, T4, VF, Flavor
+from jetbridge.model.user import stable_id
+from tests.long.cloud import USERS, TeamCloud, project_of
+from tests.long.fleet import DISK_GB, FLAVORS, NVME, PROJECTS, T4, VF, Flavor
 
 RESERVATIONS = "/jetbridge/v1/reservations"
 _KINDS = {T4["product_id"]: "gpu", NVME["product_id"]: "drive", VF["product_id"]: "vf"}
+_MEMBERSHIPS = {(stable_id("user", user), project_of(user)): user for user in PROJECTS}
 _NODE = "JOIN compute_nodes n ON n.id = compute_node_id AND n.deleted = 0"
 _QUERIES = {
     "servers": """
-        SELECT uuid, display_name, project_id, flavorid, vm_state, task_state, host, footprint, locked, launched_at,
+        SELECT uuid, display_name, project_id, user_id, flavorid, vm_state, task_state, host, footprint, locked, launched_at,
             image_ref, root_gb, stated_seconds, g.group_uuid,
             (SELECT policy FROM server_groups s WHERE s.uuid = g.group_uuid) AS policy
         FROM instances i LEFT JOIN server_group_members g ON g.instance_uuid = i.uuid
@@ -54,6 +56,7 @@ class Server:
     uuid: str
     display_name: str
     project_id: str
+    user_id: str
     flavorid: str
     vm_state: str
     task_state: str | None
@@ -77,7 +80,8 @@ class Server:
 
     @property
     def owner(self) -> str:
-        return USERS[self.project_id]
+        """Its user, or a member of its project if an admin has made it there."""
+        return _MEMBERSHIPS.get((self.user_id, self.project_id)) or USERS[self.project_id]
 
     @property
     def released(self) -> bool:
