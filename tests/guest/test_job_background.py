@@ -33,7 +33,7 @@ def guest(tmp_path, monkeypatch):
     return guest
 
 
-@pytest.mark.parametrize("start", ["nohup {} &", "setsid --fork {}"])
+@pytest.mark.parametrize("start", [pytest.param("nohup {} &", marks=pytest.mark.ci), "setsid --fork {}"])
 def test_a_training_in_the_background_ends_by_itself_and_a_helper_is_ended(guest, start):
     report = guest.run("bash", "-c", "eval $(ssh-agent); " + start.format(f"python3 train.py 8 {STEADY}"))
     assert report[:2] == ("exited", 0)

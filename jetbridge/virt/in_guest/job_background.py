@@ -33,7 +33,7 @@ GPU_MAPPING = re.compile(r" /dev/(nvidia-uvm|kfd|dri/|accel/)|i915\.gem")
 DETACHED_GROUP = re.compile(r"/docker[-/]|/libpod-|/run-[\w-]+\.service")
 HOW_TO_WAIT = "To wait for a process, end the script with `wait`, or leave out the `&`."
 
-Process = namedtuple("Process", "parent name is_alive started cpu_seconds group")
+Process = namedtuple("Process", "parent name is_alive is_daemon is_window started cpu_seconds group")
 Usage = namedtuple("Usage", "cpu_seconds bytes")
 
 
@@ -65,10 +65,13 @@ def read_process(pid: int) -> "Process | None":
     if not rest:
         return None
     fields = rest.split()
+    leads_session, has_terminal = int(fields[3]) == pid, fields[4] != "0"
     return Process(
         parent=int(fields[1]),
         name=name,
         is_alive=fields[0] != "Z",
+        is_daemon=leads_session and not has_terminal,
+        is_window=leads_session and has_terminal,
         started=int(fields[19]) / TICKS_PER_SECOND,
         cpu_seconds=sum(map(int, fields[11:15])) / TICKS_PER_SECOND,  # with its ended children
         group=read(f"{pid}/cgroup"),
@@ -87,10 +90,28 @@ def detached_groups(processes: "dict[int, Process]") -> "set[str]":
     return {process.group for process in processes.values() if DETACHED_GROUP.search(process.group)} - older
 
 
-def left_behind(groups: "set[str]") -> "dict[int, Process]":
+def new_children_of_daemons(processes: "dict[int, Process]") -> "dict[int, Process]":
+    began = processes[os.getpid()].started
+    daemons = {pid for pid, process in processes.items() if process.is_daemon and process.started <= began} - {1}
+    since = max(began, now() - RECENT_SECONDS)
+    return {pid: process for pid, process in processes.items() if process.parent in daemons and process.started > since}
+
+
+def detached_terminals(processes: "dict[int, Process]") -> "set[tuple[int, float]]":
+    """Return the ID and start of each window that an older daemon, such as a tmux server, has only just opened."""
+    children = new_children_of_daemons(processes)
+    if any(child.name == processes[child.parent].name for child in children.values()):
+        time.sleep(1)  # a fresh fork may be about to open its terminal
+        children = new_children_of_daemons(read_processes())
+    return {(pid, child.started) for pid, child in children.items() if child.is_window}
+
+
+def left_behind(groups: "set[str]", terminals: "set[tuple[int, float]]") -> "dict[int, Process]":
     processes = read_processes()
-    members = {pid for pid, process in processes.items() if process.group in groups}
-    parents = {os.getpid()}
+    members = {
+        pid for pid, process in processes.items() if process.group in groups or (pid, process.started) in terminals
+    }
+    parents = {os.getpid(), *members}
     while parents:
         parents = {pid for pid, process in processes.items() if process.parent in parents}
         members |= parents
@@ -151,6 +172,7 @@ class Job:
         self.command = subprocess.Popen(command, env=environment, start_new_session=True)
         self.failed: deque[Ending] = deque(maxlen=1000)
         self.groups: set[str] = set()
+        self.terminals: set[tuple[int, float]] = set()
 
     def note(self, ending: Ending) -> None:
         if ending.code:
@@ -162,7 +184,8 @@ class Job:
             assert reaped is not None
             pid, ending = reaped
             if pid == self.command.pid:
-                self.groups = detached_groups(read_processes())
+                processes = read_processes()
+                self.groups, self.terminals = detached_groups(processes), detached_terminals(processes)
                 return ending
             self.note(ending)
 
@@ -173,7 +196,7 @@ class Job:
             with suppress(ChildProcessError):
                 for _, ending in iter(lambda: reap(os.WNOHANG), None):
                     self.note(ending)
-            processes, waited = left_behind(self.groups), now() - began
+            processes, waited = left_behind(self.groups, self.terminals), now() - began
             if not processes or waited >= seconds:
                 return processes
             time.sleep(min(0.05 + waited / 10, 1))

@@ -1,6 +1,7 @@
 """A job's result covers the work that its command leaves behind. tests/guest/test_job_background.py adds systemd."""
 
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -38,6 +39,17 @@ def run(folder, line):
 def test_the_result_is_that_of_the_command_and_its_background(tmp_path, line, code, text):
     result, log = run(tmp_path, line)
     assert (result, log.endswith(text), (tmp_path / "left-work").exists()) == (code, True, False), log
+
+
+@pytest.mark.skipif(not shutil.which("tmux"), reason="needs tmux")
+def test_a_new_window_of_an_older_tmux_is_awaited(tmp_path):
+    tmux = ["tmux", "-f", "/dev/null", "-S", "socket"]
+    subprocess.run([*tmux, "new", "-d", "sleep 99"], cwd=tmp_path, check=True)
+    try:
+        assert run(tmp_path, "tmux -S socket new -d 'sleep 1; touch trained'")[0] == 0
+        assert (tmp_path / "trained").exists()
+    finally:
+        subprocess.run([*tmux, "kill-server"], cwd=tmp_path, check=True)
 
 
 def test_an_idle_helper_is_named_and_does_not_fail_the_job(tmp_path):
