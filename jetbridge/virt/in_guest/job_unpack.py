@@ -35,7 +35,7 @@ FOLDER, UNKNOWN = "folder", "unknown"  # fingerprints, besides those of files an
 COPY, SERVER, UNRECORDED = "copy", "server", "unrecorded"  # who had a path first
 NAMED_FILES, NAMED_CHARACTERS = 3, 60  # job_log_end.py repeats only the notes in the log's first KiB
 
-OVERRULED = "Changed on both sides: {names}. The server's version stays, and yours is in {sent}"
+OVERRULED = "Changed on both sides: {names}. The server's version stays, unless you add --mirror. Yours is in {sent}"
 REPLACED = "The copy has replaced {names}. The server's own version is kept in {kept}"
 CHANGED = "The server's own version of {names} stays. `run --mirror` would move it aside."
 LEFT_OVER = "Your folder no longer has {names}, but the server's stays. `run --mirror` would move it aside."
@@ -55,13 +55,17 @@ class Item(NamedTuple):
 
 
 class Record(NamedTuple):
-    """What the last copy had at a path. ``is_written`` is false if that content has come from the server."""
+    """What the last copy had at a path. ``is_written`` is false if that content has come from the server.
+
+    ``written_in`` is the real folder, if the copy has written it beyond a link or a mount.
+    """
 
     fingerprint: str
     origin: str
     is_tracked: bool = False
     is_written: bool = False
     mode: int = 0
+    written_in: str = ""
 
 
 def is_senders(record: Record) -> bool:
@@ -205,6 +209,15 @@ def leads_out(path: str) -> bool:
     return os.path.relpath(os.path.realpath(path)).split("/")[0] == ".."
 
 
+def real_parent(path: str) -> str:
+    return os.path.realpath(os.path.dirname(path))
+
+
+def is_removable_from_volume(path: str, record: Record) -> bool:
+    """An equal file is not enough: a link to a shared dataset may have taken the place of a copied one."""
+    return record.is_written and record.written_in == real_parent(path) and os.access(record.written_in, os.W_OK)
+
+
 def write(path: str, item: Item) -> None:
     """Put a file or link in place whole, with a rename. That changes no other hard link."""
     new = os.path.join(os.path.dirname(path), UNFINISHED)
@@ -288,9 +301,7 @@ class Aside:
             if paths:
                 say(note.format(names=names + more, kept=f"{folder}/{self.kept}", sent=f"{folder}/{self.sent}"))
             if note != REMOVED:
-                verdict = (
-                    "replaced" if note == REPLACED else "not copied" if note == UNWRITTEN else "the server's stays"
-                )
+                verdict = {REPLACED: "replaced", UNWRITTEN: "not copied"}.get(note, "the server's stays")
                 rest += [f"  {verdict}: {path!r}\n" for path in paths[NAMED_FILES:]]
         sys.stdout.buffer.write(os.fsencode("".join(rest)))
 
@@ -356,7 +367,7 @@ class Merge:
 
     def remove(self, path: str, record: Record) -> None:
         present = fingerprint(path)
-        may_move = is_senders(record) and (record.is_written or not self.is_beyond_link(path))
+        may_move = is_senders(record) and (not self.is_beyond_link(path) or is_removable_from_volume(path, record))
         if record.fingerprint == FOLDER:
             if may_move and has_only_caches(path):
                 self.remove_folder(path)
@@ -405,12 +416,13 @@ class Merge:
             return
         present = fingerprint(path)
         is_tracked, is_written = path in self.notes.tracked, is_as_written(last, item.fingerprint)
-        record = Record(item.fingerprint, self.origin(last, present), is_tracked, is_written, item.mode)
+        written_in = last.written_in if last else ""
+        record = Record(item.fingerprint, self.origin(last, present), is_tracked, is_written, item.mode, written_in)
         if present == item.fingerprint:  # an equal file keeps its time, so that make builds nothing again
             self.update_mode(item, last)
             self.records[path] = record
         elif self.copy_wins(item, present, last, record):
-            self.place(item, present, last, record._replace(is_written=True))
+            self.place(item, present, last, record)
         else:
             self.give_way(item, last)
             self.records[path] = record
@@ -456,6 +468,8 @@ class Merge:
             self.aside.put(item, OVERRULED)
 
     def place(self, item: Item, present: "str | None", last: "Record | None", record: Record) -> None:
+        written_in = real_parent(item.path) if self.is_beyond_link(item.path) else ""
+        record = record._replace(is_written=True, written_in=written_in)
         self.index.announce(item.path, record)
         try:
             if present is not None:

@@ -200,6 +200,16 @@ def test_a_link_to_a_volume_stays_and_gets_only_the_copys_own_files(laptop, serv
     assert "'runs/README'" in capfd.readouterr().out
 
 
+def test_nothing_is_removed_from_a_share_that_has_taken_a_copied_folders_place(laptop, server):
+    copy(write(laptop, {"data/labels": b"1"}), server)
+    share = write(server.parent / "share", {"labels": b"1"})
+    shutil.rmtree(server / "data")
+    copy(laptop, write(server, {"data": Link("../share")}))
+    shutil.rmtree(laptop / "data")
+    copy(laptop, server)
+    assert (leaves(share), files(server)) == ({"labels": b"1"}, {"data": "../share"})
+
+
 @pytest.mark.skipif(os.geteuid() != 0, reason="it mounts file systems")
 def test_a_mounted_volume_and_a_read_only_share_do_not_fail_the_copy(laptop, server, tmp_path):
     write(server, {"runs": {}, "../share": {}, "data": Link("../share")})
