@@ -18,6 +18,7 @@ import re
 from typing import NamedTuple
 
 from jetbridge.model.recipes import RECIPES
+from jetbridge.printable import is_printable
 
 PREFIX = "jetbridge-job:"
 RUNNING, EXITED, INTERRUPTED, NOT_RUN = "running", "exited", "interrupted", "not_run"
@@ -114,4 +115,4 @@ def log_text(log: bytes) -> str:
     """Return a log without control characters, except for newlines and tabs. A progress bar keeps its last state."""
     text = _ESCAPE_SEQUENCE.sub("", log.decode(errors="replace"))
     lines = (line.rstrip("\r").rpartition("\r")[2] for line in text.split("\n"))
-    return "".join(each if each.isprintable() or each in "\n\t" else " " for each in "\n".join(lines))
+    return "".join(each if is_printable(each) or each in "\n\t" else " " for each in "\n".join(lines))
