@@ -94,6 +94,10 @@ def resident_mb(pid: int) -> float:
     return round(_status(pid, "VmRSS") / 1024, 1)
 
 
+def peak_mb(pid: int) -> float:
+    return round(_status(pid, "VmHWM") / 1024, 1)
+
+
 def _status(pid: int, key: str) -> int:
     lines = Path(f"/proc/{pid}/status").read_text().splitlines()
     return next(int(line.split()[1]) for line in lines if line.startswith(key))

@@ -76,6 +76,7 @@ from jetbridge.api.metrics import routes as metrics
 from jetbridge.api.middleware.auth import AuthenticationMiddleware
 from jetbridge.api.middleware.guards import HostGuard
 from jetbridge.api.middleware.http import RequestMiddleware
+from jetbridge.api.middleware.large_bodies import LargeBodies
 from jetbridge.api.middleware.replies import KeepReplies, RecentReplies
 from jetbridge.api.network import routes as network
 from jetbridge.api.services import ApiServices
@@ -249,6 +250,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     app.routes.extend(_routes(_Served.by(services)))
     app.state.replies = RecentReplies()
     # The last added is the outermost.
+    app.add_middleware(LargeBodies)
     app.add_middleware(KeepReplies, replies=app.state.replies)
     app.add_middleware(ConsoleProxy, services=services)
     app.add_middleware(AuthenticationMiddleware, authenticator=authenticator, backup_notes=services.backup_notes)

@@ -6,7 +6,7 @@ import json
 import logging
 import time
 from collections.abc import Callable, Collection, Mapping, Sequence
-from contextlib import ExitStack
+from contextlib import ExitStack, nullcontext
 from dataclasses import replace
 from itertools import count
 
@@ -130,8 +130,13 @@ def make_config_drive(host: AgentHost, context: RequestContext, claim: Claim) ->
     There is no metadata service, so the drive is the only way to deliver these.
     """
     server = claim.server
-    if not wants_config_drive(server):
-        return
+    if wants_config_drive(server):
+        with host.job_drive_lock if server.has_open_job else nullcontext():
+            _write_config_drive(host, context, claim)
+
+
+def _write_config_drive(host: AgentHost, context: RequestContext, claim: Claim) -> None:
+    server = claim.server
     with host.database.read() as conn:
         key = servers.keypair(conn, server.uuid)
     files = config_drive_contents(host, context, claim, key)

@@ -76,6 +76,7 @@ class AgentHost:
     locks: ServerLocks = field(default_factory=ServerLocks)
     copies: list[int] = field(default_factory=list)  # the bytes that each running copy needs
     copy_ended: threading.Condition = field(default_factory=threading.Condition)
+    job_drive_lock: threading.Lock = field(default_factory=threading.Lock)  # a job's folder takes much memory
     report_lock: threading.Lock = field(default_factory=threading.Lock)  # held during a report to Placement
     neutron: Ports | None = None
     unwritten_cleanings: set[int] = field(default_factory=set)

@@ -12,10 +12,13 @@ import shutil
 import subprocess
 import sys
 import tarfile
+import threading
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from jetbridge import limits
+from jetbridge.api.middleware import large_bodies
 from jetbridge.config.settings import Settings
 from jetbridge.db.tables import metadata
 from jetbridge.model.job_folder import NOTES, JobFolder
@@ -165,6 +168,34 @@ def test_the_service_refuses_an_archive_that_is_cut_short_and_stores_nothing(sit
         response = site.send("POST", f"{path}?with_folder=true", body, "ana")
         assert (response.status_code, "folder.archive: it is cut short" in response.text) == (400, True)
     assert stored_folders(site.cloud) == 0
+
+
+def test_large_folders_wait_for_their_turn_and_a_stalled_project_holds_up_no_other(site):
+    path = f"{job_path(site.run(site.flavors['gpu.GPU'], 'ana'))}?with_folder=true"
+    body = json.dumps({"command": ["true"], "folder": vars(noise(limits.BODY_BYTES.maximum))}).encode()
+    begun, resume = threading.Semaphore(0), threading.Event()
+
+    def stalling():
+        yield body[:100]
+        begun.release()
+        resume.wait(60)
+        yield body[100:]
+
+    def post(user, content):
+        return site.send(
+            "POST", path, content=content, headers={"Content-Type": "application/json"}, user=user
+        ).status_code
+
+    count = large_bodies.MAX_ARRIVING + 2
+    with ThreadPoolExecutor(count) as senders:
+        stalled = [senders.submit(post, "ana", stalling()) for _ in range(count)]
+        try:
+            assert all(begun.acquire(timeout=60) for _ in stalled)
+            assert post("bo", body) == 404
+            assert not any(request.done() for request in stalled)
+        finally:
+            resume.set()
+    assert [request.result() for request in stalled] == [409] * count  # the server runs
 
 
 def test_a_folder_and_a_server_may_have_the_space_of_a_japanese_keyboard(site, tmp_path):
