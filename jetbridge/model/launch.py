@@ -179,7 +179,7 @@ def _of_model(flavors: Sequence[FlavorRow], text: str) -> list[FlavorRow]:
 
 
 def _has_only_card(flavor: FlavorCapacity, wanted: str) -> bool:
-    cards = flavor.get("gpu_ids", ())  # an earlier service lists none
+    cards = flavor["gpu_ids"]
     return len(cards) == 1 and wanted in (cards[0].replace(":", ""), cards[0].partition(":")[2])
 
 

@@ -51,7 +51,7 @@ def test_a_refused_start_suggests_a_command_that_waits(machine):
 def test_a_refused_unshelve_suggests_a_command_that_waits(machine):
     server = machine.shelve(machine.run(machine.generated))
     holder = machine.run(machine.generated, "bo")
-    machine.command(*suggested(machine.ask(server, "unshelve").text, "unshelve"), "--no-wait")
+    machine.command(*suggested(machine.ask(server, "unshelve").text, "start"), "--no-wait")
     machine.wait_queued(server)
     machine.stop(holder, "bo")
     machine.running(server)

@@ -313,20 +313,20 @@ def test_the_commands_offer_a_duration_and_take_it(site, output):
     [
         "start small --queue 1d --no-wait",
         "start small --queue 1d --for 2d --no-wait --json",
-        "unshelve small --queue 1d --no-wait",
+        "start shelved --queue 1d --no-wait",
         "run small --json -- sleep infinity",
     ],
 )
 def test_a_command_that_does_not_wait_offers_a_duration_on_stderr(site, capsys, line):
     verb, *words = line.split()
-    server = site.stopped(site.one, name="small")
-    if verb == "unshelve":
+    server = site.stopped(site.one, name=words[0])
+    if words[0] == "shelved":
         site.ask(server, "shelve").raise_for_status()
         site.cloud.wait(server, "SHELVED_OFFLOADED")
     site.keep_a_gpu()
     assert run([verb, "--url", site.cloud.url, "--user", "ana", "--password", "secret", *words]) == 0
     printed = capsys.readouterr()
-    assert "at most 12h: `jetbridge deadline small --for 12h`" in printed.err
+    assert f"at most 12h: `jetbridge deadline {words[0]} --for 12h`" in printed.err
     assert "at most" not in printed.out
 
 

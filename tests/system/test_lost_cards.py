@@ -183,7 +183,7 @@ def test_a_server_that_keeps_its_devices_gets_advice_that_works(site):
     assert site.who() == ["free", "lost"]
     assert [each["sentence"]["command"] for each in site.notices()] == [None, "jetbridge stop s"]
     assert site.view(guest)["sentence"]["command"] == "jetbridge stop s"
-    assert site.command_line("release", "s", user="ana") == site.command_line("start", "s", user="ana") == 0
+    assert site.command_line("stop", "s", user="ana") == site.command_line("start", "s", user="ana") == 0
     assert (guest.wait_stable(), guest.read()) == ("ACTIVE", "data")
     site.audit()
 

@@ -98,7 +98,7 @@ def test_a_refusal_names_a_colleague_and_no_command_that_stops_their_server(team
         text = refusal(teams, server, user=user)
         assert "Server theirs of ali is using such resources: ask its owner to free them" in text
         assert holder not in text
-    assert f"free them with `openstack server stop {holder}` and then" in refusal(teams, server, user="ali")
+    assert f"free them with `jetbridge stop {holder}`" in refusal(teams, server, user="ali")
     act_and_wait(teams, holder, "os-stop")
     text = refusal(teams, server)
     assert "Server theirs of ali is stopped and still holds" in text

@@ -32,7 +32,7 @@ def test_freeing_a_server_in_a_reservation_is_advised_only_to_a_request_that_cou
     reserved, other = lab.flavor(gpus(1)), lab.flavor(gpus(1))
     lab.reserve(reserved)
     holder = lab.run(reserved)
-    assert f"openstack server stop {holder}" in advice(lab, reserved)
+    assert f"jetbridge stop {holder}" in advice(lab, reserved)
     refusal = advice(lab, other)
     assert "such resources in a reservation" in refusal
     assert holder not in refusal

@@ -277,16 +277,14 @@ def test_admission_advises_only_what_the_caller_may_do(machine):
         plain(sentence)
 
 
-@pytest.mark.parametrize(
-    ("specs", "status", "verb"), [(RELEASE, "SHUTOFF", "start"), ({}, "SHELVED_OFFLOADED", "unshelve")]
-)
-def test_a_time_limit_is_the_cause_of_its_stop_until_the_server_runs_again(machine, specs, status, verb):
+@pytest.mark.parametrize(("specs", "status"), [(RELEASE, "SHUTOFF"), ({}, "SHELVED_OFFLOADED")])
+def test_a_time_limit_is_the_cause_of_its_stop_until_the_server_runs_again(machine, specs, status):
     server = machine.run(machine.flavor(gpus(1) | limit("1h") | specs), name="train")
     machine.cloud.advance(minutes=61)
     machine.cloud.wait(server, status)
     sentence = machine.about(machine.at_rest(server))
     assert sentence["parts"][2] == ", because its time limit was reached."
-    assert sentence["command"] == f"jetbridge {verb} train"
+    assert sentence["command"] == "jetbridge start train"
     action = machine.last_action(server)
     assert action["jetbridge:sentence"]["parts"] == sentence["parts"]
     assert "jetbridge:failed" not in action

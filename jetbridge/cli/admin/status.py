@@ -233,10 +233,10 @@ def _backups(report: StatusView) -> Lines:
 
 
 def _unsafe_setup(report: StatusView) -> Lines:
-    if folder := report["backups"].get("on_own_disk"):
+    if folder := report["backups"]["on_own_disk"]:
         advice = "Name another with `jetbridge backups setup`, or accept this one with its --same-disk"
         yield f"backups  {cell(folder)} is on the controller's own disk, and would be lost with it. {advice}", "red"
-    if obstacle := report.get("unfiltered_network"):
+    if obstacle := report["unfiltered_network"]:
         yield f"network  new servers are not kept apart from other projects: {cell(obstacle)}", "red"
 
 

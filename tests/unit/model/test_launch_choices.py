@@ -13,7 +13,7 @@ from jetbridge.model.launch import (
 
 def flavor(name, model=None, count=1, **changed):
     gpus = {model: count} if model else {}
-    size = {"vcpus": 8, "memory_mb": 32768, "disk_gb": 50}
+    size = {"gpu_ids": [], "vcpus": 8, "memory_mb": 32768, "disk_gb": 50}
     rules = {"fits": 1, "limited_by": "hosts", "preemptible": False, "releases_on_stop": False}
     return {"id": name, "name": name, "gpus": gpus, "models": gpus, "devices": gpus, **size, **rules, **changed}
 
