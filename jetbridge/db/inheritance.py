@@ -7,7 +7,16 @@ from datetime import datetime
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
-from jetbridge.db.tables import device_holdings, floating_ips, images, instances, key_pairs, reservations, volumes
+from jetbridge.db.tables import (
+    claims,
+    device_holdings,
+    floating_ips,
+    images,
+    instances,
+    key_pairs,
+    reservations,
+    volumes,
+)
 
 
 def count(conn: Connection, user_id: str, project_id: str | None, now: datetime) -> dict[str, int]:
@@ -17,8 +26,10 @@ def count(conn: Connection, user_id: str, project_id: str | None, now: datetime)
         return sa.or_(table.c.user_id == user_id, table.c.project_id == (project_id or ""))
 
     is_upcoming = sa.and_(reservations.c.end_at > now, reservations.c.closed_at.is_(None))
+    with_kept_disk = sa.select(claims.c.instance_uuid).where(claims.c.kept_until > now)
     conditions = {
         "server": sa.and_(theirs(instances), instances.c.deleted == 0),
+        "deleted server": sa.and_(theirs(instances), instances.c.deleted != 0, instances.c.uuid.in_(with_kept_disk)),
         "volume": sa.and_(theirs(volumes), volumes.c.snapshot_of.is_(None)),
         "reservation": sa.and_(theirs(reservations), is_upcoming),
         "SSH key": key_pairs.c.user_id == user_id,

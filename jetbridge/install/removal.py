@@ -13,6 +13,7 @@ from pathlib import Path, PosixPath
 
 from jetbridge.config.loader import read_settings
 from jetbridge.config.settings import Settings
+from jetbridge.db import server_notes
 from jetbridge.db.owned import Owned, read_owned
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.formats.qcow2 import backing_file
@@ -27,7 +28,7 @@ from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWO
 from jetbridge.install.shipped import shipped_files
 from jetbridge.service.statedir import DATABASE_NOTE
 from jetbridge.virt.disks import STORAGE_ID
-from jetbridge.virt.folders import GuestFolders
+from jetbridge.virt.folders import NOTE_FILE, GuestFolders
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from jetbridge.virt.libvirt.disks import QcowDisks
 from jetbridge.virt.routed.store import Store
@@ -171,7 +172,9 @@ class Installation:
         """
         local_uuids = {guest.uuid for guest in guests}
         folders_without_guest = [
-            self.folders.path(name) for name, owner in self.folders.owners().items() if owner not in local_uuids
+            self.folders.path(name)
+            for name, owner in self.folders.owners().items()
+            if owner not in local_uuids and not self._is_of_deleted_server(name)
         ]
         kept = dict.fromkeys(folders_without_guest, "no guest of this host uses it, so it may be another host's")
         shared = (
@@ -180,6 +183,12 @@ class Installation:
             else []
         )
         return kept | dict.fromkeys(shared, "the kept guest folders may need it")
+
+    def _is_of_deleted_server(self, folder: str) -> bool:
+        with suppress(OSError):
+            note = server_notes.from_text((self.folders.path(folder) / NOTE_FILE).read_text(errors="replace"))
+            return note is not None and note.kept_until is not None
+        return False
 
     def _folders(self) -> list[Path]:
         """Return the folders that hold our files, the inner ones first."""

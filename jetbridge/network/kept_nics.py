@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from jetbridge.db import interfaces, needed, routed
+from jetbridge.db import interfaces, needed, routed, security_groups
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound
 from jetbridge.model.routed import NETWORK_ID
@@ -18,17 +18,27 @@ from jetbridge.model.server import NetworkRequest, Server
 from jetbridge.network import addresses
 from jetbridge.network.ports import Ports
 
+GroupsByPort = Mapping[str, Sequence[str] | None]
+"""None for a port to which no security groups apply."""
 
-def noted(server: Server, groups_by_port: Mapping[str, Sequence[str]]) -> tuple[NetworkRequest, ...]:
+
+def noted(server: Server, groups_by_port: GroupsByPort) -> tuple[NetworkRequest, ...]:
     """Return the NICs as they are before any host binds them. A port whose groups are unknown gets none."""
 
     def unbound(nic: NetworkRequest) -> NetworkRequest:
         nic = replace(nic, id=0, host=None, claim_uuid=None, plug=None)
         if not nic.made or nic.port_id is None:
             return nic
-        return replace(nic, port_id=None, security_groups=tuple(groups_by_port.get(nic.port_id, ())) or (NO_GROUP,))
+        groups = groups_by_port.get(nic.port_id, ())
+        return replace(nic, port_id=None, security_groups=() if groups is None else tuple(groups) or (NO_GROUP,))
 
     return tuple(unbound(nic) for nic in server.networks if nic.task is None)
+
+
+def embedded_groups(conn: Connection, server: Server) -> GroupsByPort:
+    is_filtered = {nic.port_id: nic.network_id == NETWORK_ID for nic in server.networks if nic.port_id}
+    stored = security_groups.of_ports(conn, list(is_filtered)) if is_filtered else {}
+    return {port: groups if groups or is_filtered[port] else None for port, groups in stored.items()}
 
 
 def available(

@@ -161,9 +161,10 @@ class NeutronPorts:
             server: [group for group in groups if group["id"] in ids] for server, ids in group_ids_by_server.items()
         }
 
-    def groups_by_port(self, server_uuid: str) -> Mapping[str, Sequence[str]]:
+    def groups_by_port(self, server_uuid: str) -> Mapping[str, Sequence[str] | None]:
+        """A Neutron without security groups gives None."""
         ports = self._client.list("ports", device_id=server_uuid)
-        return {port["id"]: port.get("security_groups") or () for port in ports}
+        return {port["id"]: port.get("security_groups") for port in ports}
 
     @retried
     def set_security_group(self, server_uuid: str, group: str, *, member: bool) -> bool:

@@ -5,7 +5,18 @@ import re
 from playwright.sync_api import expect
 
 from jetbridge.api.compute.keypairs import generate
-from tests.console.steps import accept_licence, act, boot_as, button, link, more_options, sign_in, submit, visit
+from tests.console.steps import (
+    accept_licence,
+    act,
+    boot_as,
+    button,
+    confirm,
+    link,
+    more_options,
+    sign_in,
+    submit,
+    visit,
+)
 from tests.system.cloud import fleet, host, running
 from tests.system.drives import RESUME_FAILS
 
@@ -38,6 +49,25 @@ def test_a_server_is_launched_followed_live_stopped_started_and_deleted(page, cl
     expect(page.locator("tr", has_text="notebook").locator("time")).to_have_count(2)
     link(page, "notebook").click()
     expect(page.locator("h1")).to_have_text("Create notebook")
+
+
+def test_a_deleted_server_is_undeleted_and_then_erased(page, cloud):
+    server = boot_as(cloud, "member", "mistake")
+    sign_in(page, cloud, "member", f"servers/{server}")
+    act(page, "Delete")
+    cloud.wait_gone(server)
+    visit(page, cloud, "servers")
+    page.reload()
+    confirm(page, "Undelete", "Undelete: mistake")
+    expect(link(page, "mistake")).to_be_visible()
+    expect(button(page, "Undelete: mistake")).to_have_count(0)
+
+    cloud.delete(cloud.wait(server, "SHUTOFF")["id"])
+    cloud.wait_gone(server)
+    page.reload()
+    confirm(page, "Erase", "Erase: mistake")
+    expect(button(page, "Erase: mistake")).to_have_count(0)
+    assert server not in cloud.deleted_servers()
 
 
 def test_the_launch_form_says_beforehand_whether_the_servers_fit(page, cloud):

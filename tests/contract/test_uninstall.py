@@ -12,14 +12,17 @@ from pathlib import Path
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.db import images
+from jetbridge.db import images, request_specs, server_notes
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.image import notes
 from jetbridge.image.store import BUILTIN_MARKER
 from jetbridge.install.plan import CONFIG, HOST_UNIT, UNITS
 from jetbridge.install.shipped import shipped_text
+from jetbridge.model.disk import ServerNote
+from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image, ImageStatus
+from jetbridge.model.request_spec import RequestSpec
 from jetbridge.service import ballast
 from jetbridge.service.statedir import StateDir
 from jetbridge.virt.disks import STORAGE_ID
@@ -104,10 +107,15 @@ def test_a_purge_after_an_uninstall_leaves_nothing(machine):
     assert "Nothing to do" in machine.run("uninstall", "--purge")
 
 
-def test_a_joined_host_keeps_the_folders_that_may_be_another_hosts(machine):
+def test_a_joined_host_keeps_the_folders_that_may_be_another_hosts_but_none_of_a_deleted_server(machine):
     (machine.root / UNITS / "jetbridge.service").unlink()
     (machine.root / UNITS / HOST_UNIT).write_text(shipped_text(HOST_UNIT, Path("/srv/gpu")))
     machine.libvirt.folders.create("instance-00000002", str(uuid.uuid4()))
+    deleted = str(uuid.uuid4())
+    spec = request_specs.to_json(RequestSpec(deleted, "p", Flavor(1, "f", "f", 1, 512, 1), None))
+    note = ServerNote(deleted, "deleted", "p", "u", spec, kept_until="2030-01-01T00:00:00")
+    machine.libvirt.folders.create("instance-00000003", deleted)
+    machine.libvirt.folders.store_note("instance-00000003", server_notes.to_text(note))
     (machine.state / "instances/_base").mkdir()
     (machine.state / "volumes").mkdir()
     volume = uuid.uuid4()

@@ -37,6 +37,7 @@ class RealCloud(Cloud):
     def remove(self, server):
         self.delete(server["id"])
         self.wait_gone(server["id"])
+        self.erase_deleted()
         self.update_resources(self.service.host_name)
 
     def audit(self):

@@ -121,3 +121,19 @@ def the_admin_gives_rules_to_existing_servers(scene: Scene) -> None:
         if uuid in before.waiting:
             has_its_turn = after.servers[uuid].vm_state == "active" or after.servers[uuid].task_state
             assert uuid in after.waiting or has_its_turn, f"{server} has left the queue"
+
+
+@activity(3)
+def a_delete_is_taken_back(scene: Scene) -> None:
+    """Whatever a server is doing, it returns released and with its data if its delete has promised that."""
+    if not (servers := list(scene.facts().servers.values())):
+        return
+    server = scene.random.choice(servers)
+    promised = scene.cloud.get(f"/jetbridge/v1/servers/{server.uuid}/deletion", server.owner)["kept_seconds"]
+    is_calm = scene.properties.calm and not scene.admin.faulty
+    response, after = scene.members.delete_and_undelete(server), scene.facts().servers.get(server.uuid)
+    if response is not None and response.is_success:
+        assert after is not None, f"{server} is not back"
+        assert after.released, f"{after} has more than its disks"
+    elif response is not None and is_calm and promised:
+        assert response.status_code in (403, 409), f"{server} was to be kept: {response.text}"

@@ -389,6 +389,26 @@ class Members:
         self._counts[f"sent {name}"] += 1
         self._counts[f"accepted {name}"] += response.is_success
 
+    def delete_and_undelete(self, server: Server) -> httpx.Response | None:
+        """Return the undelete's response, or None if the delete was refused. The disk must keep its marker."""
+        user = ADMIN if server.locked else server.owner
+        marker = self._markers.written.get(server.uuid) if self._markers.are_in_place() else None
+        if not self.perform(user, server, "delete").is_success:
+            return None
+        self._properties.quiet()
+        response = self.undelete(user, server)
+        if response.is_success and marker:
+            self._markers.written[server.uuid] = marker
+        return response
+
+    def undelete(self, user: str, server: Server) -> httpx.Response:
+        path = f"/jetbridge/v1/deleted-servers/{server.uuid}/undelete"
+        response = self._cloud.send(user, "POST", path, {"name": f"back-{server.uuid[:8]}"})
+        if response.is_success:
+            self._deleted.discard(server.uuid)
+        self._count("undelete", response)
+        return response
+
     def delete_again(self) -> None:
         """Delete the servers that a restore has brought back."""
         for server in Facts(self._cloud).servers.values():

@@ -48,6 +48,29 @@ def a_nearly_full_disk_stops_no_guest(scene: Scene) -> None:
     scene.must_run(scene.do(server, "start"), "its host has space again")
 
 
+@situation(one_card=True)
+def a_kept_disk_returns_expires_or_yields(scene: Scene) -> None:
+    def is_kept(server: Server) -> bool:
+        owners = scene.cloud.state.glob("sim/*/guests/*/owner")
+        return any(path.read_text().strip() == server.uuid for path in owners)
+
+    server = scene.running("ana", "generated")
+    scene.members.delete_and_undelete(server).raise_for_status()
+    scene.must_run(scene.do(server, "start"), "its delete has freed the GPU")
+    scene.do(server, "delete")
+    assert is_kept(server)
+    scene.cloud.advance(hours=24, seconds=61)
+    scene.facts()
+    assert (is_kept(server), scene.members.undelete("ana", server).status_code) == (False, 404)
+
+    server = scene.running("bo", "generated")
+    scene.do(server, "delete")
+    with scene.broken(server.host, scene.random.choice(("nearly full disk", "full disk"))):
+        scene.cloud.advance(seconds=61)
+        scene.facts()
+        assert not is_kept(server), "a kept disk stays although its host is full"
+
+
 @situation(defaults=False)
 def a_request_that_waits_for_disk_leaves_the_gpus_to_others(scene: Scene) -> None:
     """Only h1 and h3 have room for a large disk, and for one each."""

@@ -7,6 +7,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.identity import editing
+from jetbridge.model.user import stable_id
 from tests.system.cloud import running
 from tests.system.laptops import Output, Site, Terminal
 from tests.system.teams import with_users
@@ -75,6 +76,13 @@ def test_a_terminal_asks_before_a_namesake_is_added(site):
     assert "kim" not in [each["name"] for each in site.ok("GET", f"{OURS}/users")["users"]]
     assert told(site, "kim") == []
     assert "/invitation/" in invite(site, "kim", answers="y\n").out
+
+
+def test_a_kept_disk_counts_because_a_namesake_could_undelete_it(site):
+    leave_with_a_server(site, "uma", "uma")
+    [(server,)] = site.cloud.sql("SELECT uuid FROM instances WHERE user_id = :id", id=stable_id("user", "uma"))
+    site.delete({"id": server})
+    assert "would inherit 1 deleted server" in invite(site, "uma", code=2).err
 
 
 def test_a_script_needs_yes_and_only_admins_get_a_notice(site):

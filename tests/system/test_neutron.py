@@ -160,3 +160,22 @@ def test_a_build_waits_for_neutron_to_activate_its_port(tmp_path):
             event = {"name": "network-vif-plugged", "server_uuid": server, "tag": port["id"]}
             cloud.client.post("/os-server-external-events", json={"events": [event]}).raise_for_status()
             assert cloud.wait(server, "ACTIVE", "ERROR")["status"] == outcome
+
+
+def test_an_undeleted_server_gets_a_new_port_with_its_mac_address(
+    cloud: Cloud, service: tuple[Neutron, str], data_network: str
+) -> None:
+    def addresses() -> list[str]:
+        return [port["mac_address"] for port in service[0].ports.values() if port["device_id"] == server_id]
+
+    server_id = cloud.boot(cloud.flavor("undelete", {}), "mistake", networks=[{"uuid": data_network}])
+    cloud.wait(server_id, "ACTIVE")
+    [mac] = addresses()
+    cloud.delete(server_id)
+    cloud.wait_gone(server_id)
+    check_at_rest(cloud)
+    assert addresses() == []
+    assert cloud.undelete(server_id).json()["warnings"] == []
+    assert addresses() == [mac]
+    cloud.act(server_id, "forceDelete")
+    cloud.wait_gone(server_id)

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from jetbridge.api.compute.server_deletes import keep_seconds
 from jetbridge.config.settings import Settings
 from jetbridge.model.routed import NETWORK_ID
 from tests.system import drives, routed
@@ -189,6 +190,13 @@ def test_the_option_turns_it_off(launch):
     guest = Guest.boot(launch(hosts(1), Settings(keep_deleted_seconds=0)), GPU)
     assert reason(guest) == "this installation keeps no deleted servers"
     assert not deleted(guest).exists()
+
+
+@pytest.mark.parametrize(
+    ("strategy", "option", "seconds"), [("http_basic", None, 86400), ("keystone", None, 0), ("keystone", 60, 60)]
+)
+def test_with_keystone_it_is_off_unless_the_option_is_set(strategy, option, seconds):
+    assert keep_seconds(Settings(auth_strategy=strategy, keep_deleted_seconds=option)) == seconds
 
 
 @pytest.mark.slow

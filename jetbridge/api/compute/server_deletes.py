@@ -3,27 +3,25 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import timedelta
 
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
-from jetbridge.db import kept_disks, security_groups, servers, services
+from jetbridge.config.settings import Settings
+from jetbridge.db import kept_disks, servers, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
 from jetbridge.model import kept_disk
 from jetbridge.model.server import Server
 from jetbridge.network import kept_nics
+from jetbridge.network.kept_nics import GroupsByPort
 
 logger = logging.getLogger(__name__)
 
-GroupsByPort = Mapping[str, Sequence[str]]
 
-
-def keep_seconds(call: Call) -> int:
-    settings = call.services.settings
+def keep_seconds(settings: Settings) -> int:
     if settings.keep_deleted_seconds is not None:
         return settings.keep_deleted_seconds
     return 0 if settings.auth_strategy == "keystone" else kept_disk.DEFAULT_SECONDS
@@ -31,7 +29,7 @@ def keep_seconds(call: Call) -> int:
 
 def groups_in_neutron(call: Call, server_uuid: str) -> GroupsByPort:
     """Read the groups that ``keep_disk`` needs from an external Neutron. A delete goes on without them."""
-    if call.services.neutron is not None and keep_seconds(call):
+    if call.services.neutron is not None and keep_seconds(call.services.settings):
         with suppress(JetbridgeError):
             return call.services.neutron.groups_by_port(server_uuid)
     return {}
@@ -39,11 +37,11 @@ def groups_in_neutron(call: Call, server_uuid: str) -> GroupsByPort:
 
 def keep_disk(call: Call, conn: Connection, server: Server, groups: GroupsByPort) -> None:
     """Have the delete that begins in this transaction keep the server's disk, if it can be taken back."""
-    seconds = keep_seconds(call)
+    seconds = keep_seconds(call.services.settings)
     if kept_disk.why_not_kept(server, seconds):
         return
-    if call.services.neutron is None and server.networks:
-        groups = security_groups.of_ports(conn, [nic.port_id for nic in server.networks if nic.port_id])
+    if call.services.neutron is None:
+        groups = kept_nics.embedded_groups(conn, server)
     remains = kept_disk.Remains.of(server, kept_nics.noted(server, groups))
     kept_disks.mark(conn, server.uuid, utcnow() + timedelta(seconds=seconds), remains)
 

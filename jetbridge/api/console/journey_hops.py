@@ -83,6 +83,7 @@ WORKFLOW_STEPS = {
     "claim": ("Claim the devices on the host", "The compute agent checks the fit again under the host's lock and assigns specific devices to the server."),
     "stop": ("Delete the server on its host", "The compute agent removes the guest first and frees its devices afterwards."),
     "power-off": ("Stop the server on its host", "A stopped server keeps its devices."),
+    "define-again": ("Define the guest again", "The undeleted server gets a guest on its kept disk, and stays stopped."),
     "stop-guest": ("Stop the server and release it", "The guest shuts down. Its GPUs, CPUs and memory then become free, and its disks stay."),
     "give-back": ("Give the devices back", "The devices leave the guest's definition first, and are freed afterwards."),
     "claim-again": ("Claim devices again", "A released server gets equivalent devices on its own host, and starts."),

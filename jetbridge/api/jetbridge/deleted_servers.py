@@ -66,7 +66,8 @@ class UndeleteRequest(fields.Body):
 @router.get("/servers/{key}/deletion", dependencies=[needs("jetbridge:servers:show")], **returns(DeletionPreview))
 def preview(key: str, call: ComputeCall) -> DeletionPreview:
     """Show whether a delete of the server could be taken back."""
-    server, seconds = find_server(call.services, call.context, key), server_deletes.keep_seconds(call)
+    server = find_server(call.services, call.context, key)
+    seconds = server_deletes.keep_seconds(call.services.settings)
     call.require_owner(server.project_id, server.user_id)
     reason = kept_disk.why_not_kept(server, seconds)
     if reason is None and server_deletes.is_up(call, str(server.host)):
@@ -117,7 +118,9 @@ def undelete(server_id: str, body: UndeleteRequest, call: ComputeCall) -> Undele
         call.require_owner(deleted.project_id, deleted.user_id)
         seen, remains = _require_kept(conn, deleted)
     name = body.name or deleted.display_name
-    usable, warnings = kept_nics.available(services.ports, remains.nics, _group_ids(call, deleted.project_id))
+    has_groups = any(nic.security_groups for nic in remains.nics)
+    group_ids = _group_ids(call, deleted.project_id) if has_groups else set()
+    usable, warnings = kept_nics.available(services.ports, remains.nics, group_ids)
 
     def write(conn: Connection) -> tuple[Operation, list[str]]:
         compute_nodes.lock(conn, seen.compute_node_id)

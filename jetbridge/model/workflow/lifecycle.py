@@ -147,12 +147,13 @@ WORKFLOWS: Mapping[str, Workflow] = {
         frees_devices=True,
         after_restore="Delete the server again.",
     ),
-    # The request's own transaction revives the server. If its host is down, the next start defines the guest.
+    # The request's own transaction revives the server. The host's step waits for its host, because the
+    # disk's note must no longer say that the server is deleted.
     UNDELETE: Workflow(
         states.UNDELETE,
         {
             UPDATE_ALLOCATION: Step(CONDUCTOR, "define-again", always=True),
-            "define-again": Step(SOURCE, on_error=END, if_down=END, optional=True),
+            "define-again": Step(SOURCE, on_error=END, if_down=END, fenced=True, optional=True),
         },
         result=lambda *_: states.TASK_ENDED,
         needs=Needs(rule="jetbridge:servers:undelete"),

@@ -18,6 +18,7 @@ import { exportFields, exportServer } from "./server-backup.js";
 import { jobFields, submitJob } from "./server-job.js";
 import { given, newKeyFields, rescueFields, rescueOf, withNewKey } from "./server-repair.js";
 import { serversNamed } from "./servers.js";
+import { wayBack } from "./servers-deleted.js";
 
 /**
  * @typedef {object} Action
@@ -55,6 +56,9 @@ const thenLeave =
   (run) =>
   (...all) =>
     run(...all).then(() => location.assign(href(["servers"])));
+
+/** @param {Server} server */
+const deleteFields = async (server) => [await wayBack(server), await deletedVolumeWarnings(server)];
 
 /** @param {Server} server @param {unknown} _ @param {AbortSignal} closed */
 async function recreate({ id, name, flavor, image }, _, closed) {
@@ -336,18 +340,17 @@ const ACTIONS = {
     endsJob: true,
     common: true,
     destroys: true,
-    effect:
-      "The server and its disk are deleted permanently. Its devices become free. Its volumes stay, unless marked otherwise.",
+    effect: "The server is deleted with its disk. Its devices become free. Its volumes stay, unless marked otherwise.",
     run: thenLeave((server) => send("DELETE", url(COMPUTE, "servers", server.id))),
-    fields: deletedVolumeWarnings,
+    fields: deleteFields,
   },
   recreate: {
     label: "Delete and launch again",
     endsJob: true,
     destroys: true,
-    effect: "This server is deleted permanently. The launch form then opens with its name, flavor and image.",
+    effect: "This server is deleted. The launch form then opens with its name, flavor and image.",
     run: recreate,
-    fields: deletedVolumeWarnings,
+    fields: deleteFields,
   },
   unlock: {
     label: "Unlock",
@@ -359,7 +362,7 @@ const ACTIONS = {
     label: "Force delete",
     endsJob: true,
     destroys: true,
-    effect: "The server and its disk are deleted permanently, in any state.",
+    effect: "The server and its disk are deleted permanently, and cannot be undeleted.",
     run: thenLeave(post("forceDelete")),
     fields: deletedVolumeWarnings,
   },

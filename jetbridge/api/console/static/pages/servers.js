@@ -18,6 +18,7 @@ import { importButton, overdueBackups } from "./server-backup.js";
 import { guestBadges } from "./server-gpus.js";
 import { jobBadge } from "./server-job.js";
 import { figure } from "./server-load.js";
+import { deletedServers } from "./servers-deleted.js";
 import { nextSteps } from "./servers-steps.js";
 
 /** The API filters by status, which does not tell a ready guest from one that boots. */
@@ -145,6 +146,7 @@ export default function serversPage({ query, signal }) {
       filters(controls, list.refresh),
     ),
     timeline,
+    deletedServers(signal),
   ];
 }
 
