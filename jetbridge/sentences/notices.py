@@ -67,6 +67,10 @@ _FOR_OWNERS = {
         _WHO + " moved the server to {owner} in project {project}[ at {at:time}], and stopped it for that if it ran."
         " It keeps its files, its addresses and its SSH keys" + _OTHERS
     ),
+    "changed.taken": Words(
+        _WHO
+        + " gave the server to a member of another project[ at {at:time}][, and stopped it for that if it ran{moved:if}]"
+    ),
     "changed.reservation": Words(
         _WHO
         + " [cancelled{cancelled:if}|changed] the server's reservation, so its reserved time ends at {end:time}"

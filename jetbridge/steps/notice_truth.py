@@ -180,7 +180,7 @@ def _describes(conn: Connection, notice: Notice, server: Server, now: datetime) 
     """Return whether the server still has the state and the end of turn that the notice reports."""
     runs = server.host is not None and server.power_state is PowerState.RUNNING and server.vm_state is not VmState.ERROR
     if notice.kind is Kind.GIVEN:
-        return notice.user_id == server.user_id
+        return (notice.user_id == server.user_id) != (notice.code == "changed.taken")
     if notice.kind is Kind.STOPPED:
         return not runs
     if notice.kind in (Kind.STARTED, Kind.CRASHED) and not runs:

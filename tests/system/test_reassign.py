@@ -405,6 +405,10 @@ def test_the_former_owner_is_told_and_a_leavers_failed_wait_is_no_error(start):
     for options in ((), ("--to", "ana")):
         assert f"jetbridge delete {waiter}" in site.user("reassign", "ali", "--yes", *options).err
 
+    site.user("reassign", "ana", "--to", "bo", "--yes")
+    assert "changed.taken" in site.codes("ana", current=True)
+    assert "speech" not in str(site.notices("ana"))
+
 
 @pytest.mark.slow
 @pytest.mark.all_in_one

@@ -71,6 +71,8 @@ def delete(
     meant = {server["id"]: server for name in names for server in _find(client, name, forever=forever)}
     deletions = [_announce(client, server, forever=forever) for server in meant.values()]
     _ask(deletions, yes=yes)
+    if not yes:
+        own_servers.require_unchanged(client, [deletion.server for deletion in deletions if deletion.server])
     results = []
     for deletion in deletions:
         results.append(_carry_out(client, deletion, forever=forever))
@@ -101,9 +103,20 @@ def _find(client: Client, name: str, *, forever: bool) -> Sequence[ServerView | 
         if error.code != NOT_FOUND or not deleted:
             raise
         return deleted
+    _refuse_colleague(client, server)
     if deleted:
         note(f"this is the present server {cell(name)}. To erase the deleted one, give its ID: {deleted[0]['id']}")
     return [server]
+
+
+def _refuse_colleague(client: Client, server: ServerView) -> None:
+    """Refuse before the question, and before any other server is deleted."""
+    sentence = None
+    with suppress(CliError):  # the access rules of a Keystone credential may forbid this request
+        sentence = None if server["is_own"] else client.servers.allowed_actions(server["id"])["sentences"].get("delete")
+    if sentence and sentence["code"] == "refused.owner":
+        owner = f"{server['user']}, in project {server['project']}"
+        raise refusal(cell(f"server {server['name']} belongs to {owner}. Nothing was deleted"), sentence)
 
 
 def _announce(client: Client, server: ServerView | DeletedServerView, *, forever: bool) -> _Deletion:

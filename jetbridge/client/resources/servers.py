@@ -20,6 +20,7 @@ from jetbridge.client.waiting import SHELVED, Waiter
 
 if TYPE_CHECKING:
     from jetbridge.model.job_folder import JobFolder
+    from jetbridge.views.allowed_actions import AllowedActions
     from jetbridge.views.deadlines import DeadlineList, DeadlineView
     from jetbridge.views.deleted_servers import DeletedServerList, DeletedServerView, DeletionPreview, Undeletion
     from jetbridge.views.journeys import ServerJourneys
@@ -219,6 +220,11 @@ class Servers(Resource):
                 self.action(uuid, {"forceDelete": None})
             else:
                 self._session.send("DELETE", _compute_path(uuid), {})
+
+    def allowed_actions(self, uuid: str) -> AllowedActions:
+        """Return what the caller can do to a server now, and why each other action is withheld."""
+        result: AllowedActions = self._session.get(f"{_path(uuid)}/allowed-actions")
+        return result
 
     def preview_delete(self, uuid: str) -> DeletionPreview:
         """Return for how long a delete could be taken back."""

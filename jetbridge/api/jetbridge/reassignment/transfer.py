@@ -9,6 +9,7 @@ from jetbridge.db import (
     floating_ips,
     images,
     interfaces,
+    notices,
     ports,
     request_specs,
     reservation_members,
@@ -23,11 +24,14 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict
 from jetbridge.identity.resources import People
+from jetbridge.model.causes import caused_by
 from jetbridge.model.context import RequestContext
+from jetbridge.model.notice import Kind, for_owner
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import GIVE
 from jetbridge.network import groups
+from jetbridge.sentences import Sentence
 from jetbridge.steps import notice_events, owners, reservation_notices, workflows
 
 
@@ -49,7 +53,17 @@ def store(conn: Connection, caller: RequestContext, people: People, change: Chan
     if change.renamed is not None:
         server = _rename(conn, caller, server, change.renamed)
     owners.announce(conn, caller, server, people.user_name(to.user_id), before.user_id, project)
+    home = people.project_of(before.user_id)
+    if before.user_id != to.user_id and home is not None and (project or home != to.project_id):
+        _tell_former_owner(conn, caller, replace(before, project_id=home, asker_id=None), was_moved=bool(project))
     return workflows.begin(conn, caller, server, GIVE)
+
+
+def _tell_former_owner(conn: Connection, caller: RequestContext, before: Server, *, was_moved: bool) -> None:
+    """The former owner is outside the server's project, so the notice is in their own, and names nobody."""
+    now = utcnow()
+    sentence = caused_by(caller, Sentence.of("changed.taken", at=now, moved=was_moved))
+    notices.add(conn, for_owner(before, Kind.GIVEN, sentence, now, caller.request_id, sentence.code))
 
 
 def _rename(conn: Connection, caller: RequestContext, server: Server, renamed: Server) -> Server:
