@@ -36,6 +36,7 @@ from jetbridge.model.accelerator import (
     DeviceProfile,
 )
 from jetbridge.model.context import RequestContext
+from jetbridge.pci.used import Use
 from jetbridge.policy.engine import allowed, require
 from jetbridge.quota import objects
 from jetbridge.reasons import some
@@ -365,7 +366,7 @@ def _free_handles(
         if handle.condition is not AcceleratorCondition.OK:
             why = f"the state of {handle.address} is {handle.condition}"
             continue
-        if handle.address in uses and uses[handle.address].instance_uuid != server:
+        if handle.address in uses and not _may_have_used(conn, uses[handle.address], server):
             why = f"{handle.address} is not cleaned yet"
             continue
         owner = accelerators.owned_relative(devices, accelerator, handle.address)
@@ -374,6 +375,11 @@ def _free_handles(
             continue
         free.append(handle)
     return free, why
+
+
+def _may_have_used(conn: Connection, use: Use, server: str | None) -> bool:
+    """Return whether a server may have a used function: its own, or a drive that is kept for its project."""
+    return use.project_id == used_devices.project_of(conn, server) if use.is_kept else use.instance_uuid == server
 
 
 def _unbind(conn: Connection, uuid: str) -> None:

@@ -17,7 +17,7 @@ from jetbridge.api.services import ApiServices
 from jetbridge.db import (
     competitors,
     lost_devices,
-    pci_devices,
+    mobility,
     quota_usage,
     request_specs,
     reservation_members,
@@ -37,7 +37,6 @@ from jetbridge.model.reservation import may_use_reservation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.time_limit import format_duration
 from jetbridge.model.waiting import WAIT_HINT, longest_wait
-from jetbridge.pci.used import is_drive
 from jetbridge.quota import demand
 from jetbridge.quota.resources import devices_of
 from jetbridge.reasons import OTHER_DEVICES, counted
@@ -218,8 +217,7 @@ def _with_commands(conn: Connection, context: RequestContext, holder: _Holder, d
         holder = holder._replace(release=stop)
     elif is_offered("stop", facts, caller) and is_offered("release", stopped, caller):
         holder = holder._replace(release=release)
-    has_drive = any(is_drive(each.extra_info.get("class")) for each in pci_devices.of_instance(conn, server.uuid))
-    if not has_drive and is_offered("shelve", facts, caller):  # a shelved server loses its drives
+    if not mobility.host_data(conn, server) and is_offered("shelve", facts, caller):
         holder = holder._replace(shelve=f"`openstack server shelve {server.uuid}`")
     return holder
 

@@ -10,7 +10,8 @@ from jetbridge.compute import manual_edits, volume_files
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import mobility
-from jetbridge.errors import JetbridgeError
+from jetbridge.db.connection import Connection
+from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.mobility import Measurement
 
@@ -22,16 +23,32 @@ _MAX_BYTES = 2**60
 def measure(host: AgentHost, claim: Claim) -> Measurement:
     """Measure the stopped guest of a claim, and store the result."""
     disks, folder = host.connection.disks, claim.server.folder
-    edits = " and ".join(manual_edits.tied_to_host(host, claim.server))
     measured = Measurement(
         disk_bytes=_total(disks.measure(folder).values()),
         image_bytes=_total(disks.measure_base(folder).values()),
         volume_bytes=_total([volume_files.allocated_by(host, claim.server.uuid)]),
-        manual_edits=textwrap.shorten(edits, 255, placeholder="...") or None,
+        manual_edits=_manual_edits(host, claim),
     )
     report_storage(host, claim.compute_node_id)
     host.database.write(lambda conn: mobility.save_measurement(conn, claim.uuid, measured))
     return measured
+
+
+def require_no_host_data(host: AgentHost, claim: Claim) -> None:
+    """Raise ``Conflict`` if the server would leave data behind. A time limit then finds the record, and releases it."""
+    edits = _manual_edits(host, claim)
+
+    def write(conn: Connection) -> str | None:
+        mobility.save_manual_edits(conn, claim.uuid, edits)
+        return mobility.host_data(conn, claim.server, last_known=True)
+
+    if host_data := host.database.write(write):
+        raise Conflict(f"The server stays as it is, because {host_data}. Its owner or an administrator can move it")
+
+
+def _manual_edits(host: AgentHost, claim: Claim) -> str | None:
+    edits = " and ".join(manual_edits.tied_to_host(host, claim.server))
+    return textwrap.shorten(edits, 255, placeholder="...") or None
 
 
 def try_to_measure(host: AgentHost, claim: Claim) -> None:

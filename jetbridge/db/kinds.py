@@ -25,7 +25,7 @@ from jetbridge.pci.device import OWNED, Condition
 from jetbridge.pci.health import HealthRecord
 from jetbridge.pci.lost_cards import CardUse
 from jetbridge.pci.problem import DISABLED, LOST_CODES, Problem, problem_from_text
-from jetbridge.pci.used import is_drive
+from jetbridge.pci.used import Clearance, is_drive
 from jetbridge.views.servers import ServerDevices, ServerPciDevice
 from jetbridge.views.states import FleetDeviceState
 
@@ -37,6 +37,7 @@ FREE, USED, BLOCKED, CLEANING, FAULTY, OFFLINE = STATES
 _n, _p, _health = tables.compute_nodes.c, tables.placement_providers.c, tables.device_health.c
 _d, _c, _v = tables.pci_devices.c, tables.vgpu_cards.c, tables.vgpus.c
 _a, _h, _r = tables.accelerators.c, tables.attach_handles.c, tables.server_arqs.c
+_u = tables.used_devices.c
 
 
 class DeviceGroup(NamedTuple):
@@ -294,9 +295,18 @@ class _Accelerator(DeviceKind):
     _UNCLAIMED = sa.exists().where(_r.arq_uuid == _h.arq_uuid, _r.claim_uuid.is_(None))
     _ALL = sa.select(sa.func.count()).where(_h.accelerator_id == _a.id)
     _FREE = _ALL.where(_h.condition == AcceleratorCondition.OK.value, _h.arq_uuid.is_(None) | _UNCLAIMED)
+    _KEPT_FOR = sa.select(
+        sa.case((sa.func.count(_u.project_id.distinct()) > 1, ""), else_=sa.func.min(_u.project_id))
+    ).where(
+        _u.compute_node_id == _a.compute_node_id,
+        (_u.address == _a.address) | (_u.parent_addr == _a.address),
+        _u.clearance == Clearance.PROJECT.value,
+        _u.claim_uuid.is_(None),
+    )
     _CARDS = FilterableQuery(
         sa.select(_a.compute_node_id, _a.address, _a.resource_class, _a.traits, _a.rp_uuid, _a.enabled)
         .add_columns(_FREE.scalar_subquery(), _ALL.scalar_subquery(), IS_SUSPECT, IS_LOST)
+        .add_columns(_KEPT_FOR.scalar_subquery())
         .outerjoin_from(tables.accelerators, tables.device_health, _health_of(_a.compute_node_id, _a.address))
         .order_by(_a.compute_node_id, _a.address),
         _a.compute_node_id,
@@ -316,14 +326,24 @@ class _Accelerator(DeviceKind):
         return _count(conn, ACCELERATOR, self._STATES.subquery(), only)
 
     def inventories(self, conn: Connection, nodes: Collection[int] | None) -> Iterator[tuple[int, DeviceInventory]]:
-        for node, address, name, traits, provider, enabled, free, total, suspect, lost in self._CARDS.rows(conn, nodes):
+        for row in self._CARDS.rows(conn, nodes):
+            node, address, name, traits, provider, enabled, free, total, suspect, lost, kept_for = row
             free, withheld = (free, None) if enabled else (0, "disabled")
             if lost:
                 free, withheld = 0, LOST
             yield (
                 node,
                 DeviceInventory(
-                    ACCELERATOR, address, name, free, total, _traits(traits), provider, withheld, bool(suspect)
+                    ACCELERATOR,
+                    address,
+                    name,
+                    free,
+                    total,
+                    _traits(traits),
+                    provider,
+                    withheld,
+                    bool(suspect),
+                    kept_for,
                 ),
             )
 

@@ -7,7 +7,7 @@ from dataclasses import asdict, fields
 
 import sqlalchemy as sa
 
-from jetbridge.db import compute_nodes, pci_devices, request_specs, shares, tables
+from jetbridge.db import compute_nodes, pci_devices, request_specs, shares, tables, used_devices
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.connection import Connection
 from jetbridge.model import mobility
@@ -25,23 +25,33 @@ _c, _n, _i = tables.claims.c, tables.compute_nodes.c, tables.instances.c
 _MEASUREMENT = sa.select(*(_c[each.name] for each in fields(Measurement))).where(
     _c.instance_uuid == sa.bindparam("server"), _c.role == Role.CURRENT.value, _c.disk_bytes.is_not(None)
 )
+_MANUAL_EDITS = sa.select(_c.manual_edits).where(
+    _c.instance_uuid == sa.bindparam("server"), _c.role == Role.CURRENT.value
+)
 _STORAGE = LookupQuery(sa.select(_n.host, _n.storage_id, _n.copy_rate).where(_n.deleted == 0), _n.host)
 _HOSTS_WITH_IMAGE = sa.select(_i.host).where(_i.image_ref == sa.bindparam("image"), tables.NOT_DELETED).distinct()
 
 
 def why_stay(conn: Connection, server: Server, *, enabled: bool) -> str | None:
     """Return why a start cannot move a server that is on a host, or None. ``enabled`` is ``[jetbridge]move_on_start``."""
-    assert server.compute_node_id is not None
-    spec, measured = request_specs.get(conn, server.uuid), measurement(conn, server.uuid)
-    names = requested_shares(spec.hints)
+    return host_data(conn, server, last_known=True) or mobility.why_stay(server, enabled=enabled)
+
+
+def host_data(conn: Connection, server: Server, *, last_known: bool = False) -> str | None:
+    """Name the data that the server would leave behind on its host, or return None.
+
+    What was added by hand is kept up to date only for a released server. ``last_known`` counts it for any.
+    """
+    if server.compute_node_id is None:
+        return None
+    names = requested_shares(request_specs.get(conn, server.uuid).hints)
     offered = usable(compute_nodes.get(conn, server.compute_node_id).shares, server.project_id) if names else {}
     writable = {name for name in names if name in offered and offered[name].writable}
-    return mobility.why_stay(
-        server,
-        enabled=enabled,
+    counts_edits = last_known or server.is_released
+    return mobility.host_data(
         has_drive=has_drive(conn, server),
         writable_shares=writable - shares.same_on_all_hosts(conn) if writable else (),
-        manual_edits=measured.manual_edits if measured else None,
+        manual_edits=conn.scalar(_MANUAL_EDITS, {"server": server.uuid}) if counts_edits else None,
     )
 
 
@@ -49,6 +59,8 @@ def has_drive(conn: Connection, server: Server) -> bool:
     """Return whether the server has a passed drive."""
     if server.is_released:
         return keeps_drive(request_specs.get(conn, server.uuid))
+    if server.compute_node_id and used_devices.has_drive(conn, server.compute_node_id, server.uuid):
+        return True  # also through a device profile
     return any(is_drive(each.extra_info.get("class")) for each in pci_devices.of_instance(conn, server.uuid))
 
 
@@ -86,6 +98,10 @@ def settled_claims(conn: Connection, compute_node_id: int) -> frozenset[str]:
 
 def save_measurement(conn: Connection, claim_uuid: str, measured: Measurement) -> None:
     conn.execute(tables.claims.update().where(_c.uuid == claim_uuid).values(asdict(measured)))
+
+
+def save_manual_edits(conn: Connection, claim_uuid: str, edits: str | None) -> None:
+    conn.execute(tables.claims.update().where(_c.uuid == claim_uuid).values(manual_edits=edits))
 
 
 def storage_of(conn: Connection, host: str) -> HostStorage:

@@ -308,6 +308,7 @@ def _columns(device: PciDevice) -> dict[str, Any]:
         "condition": device.shown_condition.value,
         "problem": device.problem and device.problem.to_text(),
         "suspect": 1 if device.suspect else None,
+        "kept_for": device.kept_for,
         "wiring": device.wiring and device.wiring.to_text(),
         "numa_node": device.numa_node,
         "parent_addr": device.parent_addr,

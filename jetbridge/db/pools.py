@@ -30,6 +30,7 @@ _KEY: list[Any] = [
     _t.pool_tags,
     _t.parent_ifname,
     _t.rp_uuid,
+    _t.kept_for,
 ]
 """The columns that distinguish a host's pools, as in ``pci.pool.pool_key``."""
 
@@ -91,7 +92,7 @@ def with_installed(conn: Connection, compute_node_ids: Collection[int] | None = 
         if devices not in by_devices:
             rows = list(groups(devices))  # each has the parameters of ``_pool_part``, in order
             free = assembled(_pool_part(*row) for row in rows)
-            by_devices[devices] = HostPools(free, tuple(_installed_pool(*row[:7], row[9], row[12]) for row in rows))
+            by_devices[devices] = HostPools(free, tuple(_installed_pool(*row[:7], row[10], row[13]) for row in rows))
         found[node] = by_devices[devices]
     return found
 
@@ -141,6 +142,7 @@ def _pool_part(
     tags: str,
     parent_ifname: str | None,
     rp_uuid: str | None,
+    kept_for: str | None,
     free: int,
     devices: int,
     fabric: str | None,
@@ -162,5 +164,6 @@ def _pool_part(
         resource_class=resource_class,
         wiring=wiring_from_text(wiring),
         suspect=bool(suspect),
+        kept_for=kept_for,
     )
     return Part(pool, devices, fabric, switch)

@@ -14,10 +14,18 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import cleanings, pci_devices
 from jetbridge.db.clock import utcnow
-from jetbridge.db.tables import accelerators, attach_handles, compute_nodes, restored_hosts, restores, used_devices
+from jetbridge.db.tables import (
+    accelerators,
+    attach_handles,
+    compute_nodes,
+    instances,
+    restored_hosts,
+    restores,
+    used_devices,
+)
 from jetbridge.model.accelerator import AcceleratorCondition
 from jetbridge.pci.problem import Problem
-from jetbridge.pci.used import Clearance, Use, exposed_by, problem_of, with_conditions
+from jetbridge.pci.used import Clearance, Use, exposed_by, problem_of, with_conditions, with_projects
 
 _t, _h, _n = used_devices.c, attach_handles.c, compute_nodes.c
 _OF_NODE = sa.select(used_devices).where(_t.compute_node_id == sa.bindparam("node")).order_by(_t.address)
@@ -27,6 +35,17 @@ _OK, _CLEANING = AcceleratorCondition.OK.value, AcceleratorCondition.CLEANING.va
 
 def of_node(conn: Connection, node_id: int) -> dict[str, Use]:
     return {row.address: _use(row) for row in conn.execute(_OF_NODE, {"node": node_id})}
+
+
+def project_of(conn: Connection, server_uuid: str | None) -> str | None:
+    """Return the project of a server, also of a deleted one. It takes no lock, so the host may be locked."""
+    return conn.execute(sa.select(instances.c.project_id).where(instances.c.uuid == server_uuid)).scalar()
+
+
+def has_drive(conn: Connection, node_id: int, server_uuid: str) -> bool:
+    """Return whether a server holds a recorded drive of this host."""
+    held = (_t.compute_node_id == node_id, _t.instance_uuid == server_uuid, _t.claim_uuid.is_not(None))
+    return conn.execute(sa.select(_t.address).where(*held, _t.project_id.is_not(None))).first() is not None
 
 
 def problems(conn: Connection, node_id: int | None = None) -> list[tuple[str, str, Problem]]:
@@ -72,7 +91,9 @@ def withhold(conn: Connection, node_id: int) -> None:
 def _apply(conn: Connection, node_id: int, uses: Mapping[str, Use]) -> None:
     """Set or clear the condition ``cleaning`` on the host's PCI devices and free attach handles."""
     devices = {device.address: device for device in pci_devices.of_host(conn, node_id)}
-    pci_devices.save(conn, with_conditions(devices, uses.values()), before=devices)
+    changed = {device.address: device for device in with_conditions(devices, uses.values())}
+    changed |= {device.address: device for device in with_projects(devices | changed, uses.values())}
+    pci_devices.save(conn, list(changed.values()), before=devices)
     handles = (
         sa.select(_h.id, _h.address, _h.condition, accelerators.c.address.label("card"))
         .join_from(attach_handles, accelerators, accelerators.c.id == _h.accelerator_id)

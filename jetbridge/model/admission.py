@@ -57,6 +57,7 @@ class Facts:
     needs_quiesce: bool = False
     hold: restore_hold.Hold | None = None
     is_windows: bool = False
+    host_data: str | None = None  # as ``mobility.host_data`` names it
 
 
 def resolve(name: str, server: Server) -> Action:
@@ -65,9 +66,9 @@ def resolve(name: str, server: Server) -> Action:
     return action.instead(server) or action
 
 
-def depends_on_image(action: Action) -> bool:
-    """Return whether the action needs the facts that come from the properties of the server's image."""
-    return action.needs.quiet_disk or action.runs_job or action.transition in _NEW_LOGINS
+def needs_all_facts(action: Action) -> bool:
+    """Return whether the action depends on the properties of the server's image, or on its data on the host."""
+    return action.needs.quiet_disk or action.runs_job or action.transition in (*_NEW_LOGINS, *_MAY_LEAVE_THE_HOST)
 
 
 def refusal(action: Action, facts: Facts, caller: Caller) -> JetbridgeError | None:
@@ -141,6 +142,7 @@ _ACTION_OF_REMEDY = {remedy: name for name, remedy in REMEDY_OF_ACTION.items()} 
     "stop_for_card": "stop",
     "release_for_card": "release",
 }
+DESTROY_RULE = "may_destroy"
 _UNLOCK_RULE = "os_compute_api:os-lock-server:unlock"
 _SHOW_HOST_RULE = "jetbridge:servers:show:host"
 _STATE_WORDS = {
@@ -161,6 +163,7 @@ _NEED_THE_BOOT_DISK = (
     *(states.START, states.HARD_REBOOT, states.UNSHELVE, states.EXPORT),
     *(states.RESIZE, states.MIGRATE, states.EVACUATE, states.RESCUE),
 )
+_MAY_LEAVE_THE_HOST = (states.SHELVE, states.RESIZE, states.MIGRATE)
 _NEW_LOGINS = (states.REKEY, states.CHANGE_PASSWORD)
 _OUTLAST_A_JOB = (states.RESCUE, states.REBUILD, states.RESIZE)
 """The release that follows a job would undo or confirm these."""
@@ -210,9 +213,15 @@ def _caller_objections(action: Action, facts: Facts, caller: Caller) -> Iterator
     if needs.rule is not None and not caller.allows(needs.rule):
         cause = refusals.OWNER_ONLY if caller.allows_if_own(needs.rule) else refusals.POLICY
         yield cause.of(rule=needs.rule)
+    yield from _host_data_objections(action, facts, caller)
     if needs.unlocked and facts.server.locked and not caller.is_admin:
         may_unlock = caller.allows(_UNLOCK_RULE) and not facts.locked_by_admin
         yield refusals.LOCKED.of(by_admin=facts.locked_by_admin, remedy="unlock" if may_unlock else "ask_admin")
+
+
+def _host_data_objections(action: Action, facts: Facts, caller: Caller) -> Iterator[Refusal]:
+    if facts.host_data and action.transition in _MAY_LEAVE_THE_HOST and not caller.allows(DESTROY_RULE):
+        yield refusals.HAS_HOST_DATA.of(host_data=facts.host_data)
 
 
 def _job_objections(action: Action, facts: Facts, caller: Caller) -> Iterator[Refusal]:
@@ -368,7 +377,7 @@ def _leave_queue(server: Server) -> str:
 def _eviction_objections(overdue: Overdue, facts: Facts, caller: Caller) -> Iterator[Refusal]:
     if facts.eviction is None or overdue is Overdue.ALLOWED or caller.may_overstay:
         return
-    shelves = facts.eviction.shelves(facts.server)
+    shelves = facts.eviction.shelves(facts.server, facts.host_data)
     if shelves and overdue is Overdue.IF_SHELVED:
         return
     yield refusals.TURN_OVER.of(cause=CAUSES[facts.eviction], shelves=shelves)

@@ -61,6 +61,7 @@ class Constraints:
     volumes: tuple[VolumePlace, ...] = ()  # the server's local volumes
     volume_rooms: Mapping[str, VolumeRoom] = field(default_factory=dict)  # by host; read only if it has such volumes
     origin: Origin = Origin()
+    has_kept_drives: bool = False  # some host keeps a free drive for the server's project
     tolerated_platforms: frozenset[HostPlatform] = frozenset()  # on these, unusable GPUs are no reason for a refusal
     failed_hosts: frozenset[str] = frozenset()  # chosen last: a server failed there, and then started elsewhere
     device_needs: frozenset[DeviceNeed] = frozenset()  # of all flavors; set only for a start without GPUs

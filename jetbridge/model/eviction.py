@@ -26,17 +26,20 @@ class Eviction(enum.StrEnum):
         """The code of the sentence that tells the owner of the stop."""
         return _CODES[self]
 
-    def shelves(self, server: Server) -> bool:
-        """Return whether the server is shelved in this turn. Otherwise it is released, and keeps its disks on its host."""
+    def shelves(self, server: Server, host_data: str | None) -> bool:
+        """Return whether the server is shelved in this turn. Otherwise it is released, and keeps its disks on its host.
+
+        ``host_data`` names what a shelved server would lose, such as a passed drive.
+        """
         if server.has_open_job or server.stated_seconds:  # it ends stopped, whatever its flavor
             return False
-        return self is Eviction.TIME_LIMIT and shelves_at_limit(server)
+        return self is Eviction.TIME_LIMIT and shelves_at_limit(server) and host_data is None
 
 
 def shelves_at_limit(server: Server) -> bool:
     """Return whether the flavor's time limit shelves the server, in a turn without a job or a stated duration.
 
-    A server with its own limit may have an ephemeral disk or a passed drive, which only a release keeps.
+    A server with its own limit may have an ephemeral disk, which only a release keeps.
     """
     return not releases_on_stop(server.flavor) and not server.time_limit_seconds
 

@@ -46,7 +46,7 @@ class Hypervisor(NamedTuple):
 UNKNOWN_HYPERVISOR = Hypervisor()
 
 VGPU, ACCELERATOR = "vgpu", "accelerator"
-NO_INSTANCES, LOST = "no instances", "lost"
+NO_INSTANCES, LOST, KEPT = "no instances", "lost", "kept for another project"
 
 
 class DeviceClass(NamedTuple):
@@ -72,6 +72,13 @@ class DeviceInventory(NamedTuple):
     provider: str | None = None
     withheld: str | None = None
     suspect: bool = False  # it failed a start that worked with another card
+    kept_for: str | None = None  # as in ``Pool``. It is empty if the card holds the data of several projects
+
+    def is_open_to(self, project_id: str) -> bool:
+        return self.kept_for in (None, project_id)
+
+    def seen_by(self, project_id: str) -> DeviceInventory:
+        return self if self.is_open_to(project_id) else self._replace(free=0, withheld=KEPT)
 
     @property
     def device_class(self) -> DeviceClass:
@@ -79,7 +86,16 @@ class DeviceInventory(NamedTuple):
 
     @property
     def fingerprint(self) -> Hashable:
-        return self.kind, self.name, self.resource_class, self.free, self.total, self.traits, self.withheld
+        return (
+            self.kind,
+            self.name,
+            self.resource_class,
+            self.free,
+            self.total,
+            self.traits,
+            self.withheld,
+            self.kept_for,
+        )
 
 
 @dataclass(frozen=True)
@@ -128,8 +144,8 @@ class HostState:
 
     @property
     def profile(self) -> Hashable:
-        """Facts that boots do not change. They are not in ``fingerprint``, and their filters have a cache of their own."""
-        return self.aggregates.pairs, self.hypervisor, self.device_classes
+        """Facts that boots rarely change. They are not in ``fingerprint``, and their filters have a cache of their own."""
+        return self.aggregates.pairs, self.hypervisor, self.device_classes, self.drive_projects
 
     @property
     def platform(self) -> HostPlatform:
@@ -138,6 +154,12 @@ class HostState:
     @property
     def device_classes(self) -> frozenset[DeviceClass]:
         return frozenset(each.device_class for each in self.inventories)
+
+    @property
+    def drive_projects(self) -> frozenset[str]:
+        """The projects for which free drives are kept."""
+        of_pools = [pool.kept_for for pool in self.pools or () if pool.kept_for]
+        return frozenset(of_pools + [card.kept_for for card in self.inventories if card.kept_for])
 
     @cached_property
     def fingerprint(self) -> Fingerprint:

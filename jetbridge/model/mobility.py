@@ -67,16 +67,20 @@ def check_stay_property(metadata: Mapping[str, str]) -> None:
             raise Invalid(f"The property {key} has no effect. Did you mean {meant}?")
 
 
-def why_stay(
-    server: Server, *, enabled: bool, has_drive: bool, writable_shares: Collection[str], manual_edits: str | None
-) -> str | None:
-    """Return why a start cannot move the server, as a clause that follows "because", or None if it can."""
+def host_data(*, has_drive: bool, writable_shares: Collection[str], manual_edits: str | None) -> str | None:
+    """Name the data that a server would leave behind on its host, as a clause that follows "because", or return None.
+
+    Only its owner's or an admin's own request for that server may part them.
+    """
     if has_drive:
         return "it has a passed drive, whose data cannot follow it"
     if writable_shares:
         return f"it has the writable share {', '.join(sorted(writable_shares))}, and other hosts may hold other data"
-    if manual_edits:
-        return f"its guest has {manual_edits}, added by hand"
+    return f"its guest has {manual_edits}, added by hand" if manual_edits else None
+
+
+def why_stay(server: Server, *, enabled: bool) -> str | None:
+    """Return which setting keeps a start from moving the server, as a clause that follows "because", or None."""
     if asks_to_stay(server):
         return f"it has the property {STAY_KEY}"
     if lenient_bool(server.flavor.extra_specs.get(STAY_KEY, "")):

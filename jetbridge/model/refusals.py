@@ -91,6 +91,9 @@ POLICY = Cause(Forbidden, "refused.policy", "Policy doesn't allow {rule} to be p
 OWNER_ONLY = Cause(
     Forbidden, "refused.owner", "Policy doesn't allow {rule} to be performed: only the owner or an administrator may."
 )
+HAS_HOST_DATA = Cause(
+    Forbidden, "refused.owner", "Only its owner or an administrator may do this to server {uuid}, because {host_data}."
+)
 LOCKED = Cause(
     Conflict, "refused.locked", "Instance {uuid} is locked: [an administrator must {by_admin:if}]unlock it first."
 )

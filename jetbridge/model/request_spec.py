@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from jetbridge.model.cds import NO_CDS, Cds
 from jetbridge.model.constraints import UNCONSTRAINED, Constraints
@@ -64,6 +64,11 @@ class RequestSpec:
     prefers_uefi: bool = False  # its build chooses UEFI if the host has it. Cleared once the disk has run
     min_memory_mb: int = 0  # of a start without GPUs: what its images need, even in a small size
     stated_seconds: int | None = None  # only in a dry run. The duration of a stored request is its server's
+
+    def __post_init__(self) -> None:
+        if any(request.project_id != self.project_id for request in self.pci_requests):
+            requests = tuple(replace(request, project_id=self.project_id) for request in self.pci_requests)
+            object.__setattr__(self, "pci_requests", requests)
 
     @property
     def required_shares(self) -> frozenset[str]:

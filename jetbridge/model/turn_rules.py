@@ -27,7 +27,6 @@ class Exemption(enum.StrEnum):
 
     OWN_LIMIT = "own_limit"  # an administrator has set its time limit
     EPHEMERAL_DISK = "ephemeral_disk"  # the deadline would shelve it, which deletes that disk
-    PASSED_DRIVE = "passed_drive"  # the deadline would shelve it, which takes the drive away
     NO_REPORTER = "no_reporter"  # it was built without the load reporter, so it never counts as idle
 
 
@@ -91,16 +90,13 @@ def _seconds(value: str | None) -> int | str | None:
     return value and (parse_duration(value) or value)
 
 
-def for_server(server: Server, keys: Mapping[str, str], *, has_drive: bool) -> tuple[Flavor, list[Exemption]]:
+def for_server(server: Server, keys: Mapping[str, str], *, has_host_data: bool) -> tuple[Flavor, list[Exemption]]:
     """Return the server's flavor with the rules that it can take. It keeps its own value of each other rule."""
     exempt: dict[str, Exemption] = {}
     if server.time_limit_seconds:
         exempt["time_limit"] = Exemption.OWN_LIMIT
-    elif LIMIT_KEY in keys and shelves_at_limit(server):
-        if server.flavor.ephemeral_gb:
-            exempt["time_limit"] = Exemption.EPHEMERAL_DISK
-        elif has_drive:
-            exempt["time_limit"] = Exemption.PASSED_DRIVE
+    elif LIMIT_KEY in keys and shelves_at_limit(server) and server.flavor.ephemeral_gb and not has_host_data:
+        exempt["time_limit"] = Exemption.EPHEMERAL_DISK
     if IDLE_KEY in keys and not reports_load(server.flavor):
         exempt["idle_limit"] = Exemption.NO_REPORTER
     for rule in exempt:

@@ -105,6 +105,7 @@ class PciDevice:
     wiring: Wiring | None = None
     problem: Problem | None = None  # independent of the condition: a disabled device is still cleaned
     suspect: bool = False  # its card has failed a start that worked with another one
+    kept_for: str | None = None  # it is free, but gives access to a drive with this project's data
 
     @property
     def card(self) -> str:

@@ -102,8 +102,13 @@ def could_serve(pool: Pool, request: PciRequest) -> bool:
     return (
         (pool.dev_type not in EXPLICIT_TYPES or _names_type(request, pool.dev_type))
         and (not lenient_bool(pool.tags.get("remote_managed")) or _names_remote_managed(request))
+        and pool.kept_for in (None, request.project_id)
         and has_properties(pool, request)
     )
+
+
+def without_others_drives(situation: FitContext, candidates: Candidates) -> Candidates:
+    return [candidate for candidate in candidates if candidate.pool.kept_for in (None, situation.request.project_id)]
 
 
 def without_unasked_pfs(situation: FitContext, candidates: Candidates) -> Candidates:
@@ -138,12 +143,27 @@ def among_allowed(situation: FitContext, candidates: Candidates) -> Candidates:
     allowed = situation.allowed
     if allowed is None:
         return candidates
-    pools_per_provider = Counter(candidate.pool.rp_uuid for candidate in candidates)
-    return [
-        replace(candidate, count=1) if situation.apart else candidate
-        for candidate in candidates
-        if candidate.pool.rp_uuid in allowed and pools_per_provider[candidate.pool.rp_uuid] == 1
-    ]
+    kinds = _kinds_per_provider(candidates)
+    usable = [each for each in candidates if each.pool.rp_uuid in allowed and kinds[each.pool.rp_uuid] == 1]
+    return _at_most(usable, Counter(allowed)) if situation.apart else usable
+
+
+def _kinds_per_provider(candidates: Candidates) -> Counter[str | None]:
+    """Count each provider's pools. The VFs that hold the project's data are as good as the card's clean ones."""
+    pools = [candidate.pool for candidate in candidates]
+    kinds = Counter(pool.rp_uuid for pool in pools if pool.kept_for is None)
+    return kinds | Counter(pool.rp_uuid for pool in pools if pool.kept_for is not None)
+
+
+def _at_most(candidates: Candidates, limits: Mapping[str, int]) -> Candidates:
+    """Keep the first devices of each provider, up to its limit."""
+    left, kept = Counter(limits), []
+    for candidate in candidates:
+        provider = str(candidate.pool.rp_uuid)
+        if count := min(candidate.count, left[provider]):
+            left[provider] -= count
+            kept.append(replace(candidate, count=count))
+    return kept
 
 
 def of_providers(situation: FitContext, candidates: Candidates) -> Candidates:
@@ -156,14 +176,12 @@ def of_providers(situation: FitContext, candidates: Candidates) -> Candidates:
         return candidates
     wanted = Counter(situation.providers)
     listed = [candidate for candidate in candidates if candidate.pool.rp_uuid in wanted]
-    pools_per_provider = Counter(candidate.pool.rp_uuid for candidate in listed)
-    if wanted.total() != situation.request.count or any(count > 1 for count in pools_per_provider.values()):
+    if wanted.total() != situation.request.count or max(_kinds_per_provider(listed).values(), default=0) > 1:
         return []
-    return [
-        replace(candidate, count=wanted[candidate.pool.rp_uuid])
-        for candidate in listed
-        if candidate.pool.rp_uuid and candidate.count >= wanted[candidate.pool.rp_uuid]
-    ]
+    free = Counter[str]()
+    for candidate in listed:
+        free[str(candidate.pool.rp_uuid)] += candidate.count
+    return _at_most(listed, {provider: count for provider, count in wanted.items() if free[provider] >= count})
 
 
 def without_conflicting_pfs(situation: FitContext, candidates: Candidates) -> Candidates:

@@ -103,6 +103,13 @@ def remote_managed(situation: FitContext, before: Candidates, after: Candidates)
     return _reason("pci.remote_managed", situation, before, after, text, hint)
 
 
+def others_drives(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
+    lost = total(before) - total(after)
+    text = f"{_devices(lost, 'free')} {_verb(lost, 'match')} but {_is(lost)} kept for another project, whose data is on the drive"
+    hint = "an administrator can erase a drive and free it: see `jetbridge devices health`"
+    return _reason("pci.kept_drive", situation, before, after, text, hint)
+
+
 def taken(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     blockers = _takers_phrase(situation.blockers, before)
     takers = _takers_phrase(situation.takers, before)

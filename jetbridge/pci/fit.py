@@ -347,6 +347,7 @@ STEPS: tuple[tuple[_Keep, _Explain], ...] = (
     (eligible.without_unasked_pfs, explain.pfs),
     (eligible.without_unasked_vdpa, explain.vdpa),
     (eligible.without_unasked_remote_managed, explain.remote_managed),
+    (eligible.without_others_drives, explain.others_drives),
     (eligible.left_over, explain.taken),
     (eligible.among_allowed, explain.allowed),
     (eligible.of_providers, explain.providers),

@@ -26,6 +26,7 @@ class PoolMatcher:
             frozenset(pool.tags.items()),
             pool.parent_ifname,
             pool.rp_uuid,
+            pool.kept_for,
         )
         if kind not in self._known:
             self._known[kind] = frozenset(

@@ -65,6 +65,8 @@ class Pool:
     """As written in the device_spec line. It does not separate pools, because only Placement evaluates it."""
     wiring: Wiring | None = field(default=None, compare=False)
     suspect: bool = field(default=False, compare=False)
+    kept_for: str | None = None
+    """The only project that may have these devices, because they give access to a drive with its data."""
 
     @property
     def kind(self) -> Kind:
@@ -96,6 +98,7 @@ class Pool:
             self.resource_class,
             self.wiring,
             self.suspect,
+            self.kept_for,
         )
 
 
@@ -151,6 +154,7 @@ def _part(members: Sequence[PciDevice]) -> Part:
         resource_class=min(filter(None, (member.resource_class for member in members)), default=None),
         wiring=min(filter(None, (member.wiring for member in members)), key=Wiring.to_text, default=None),
         suspect=any(member.suspect for member in members),
+        kept_for=device.kept_for,
     )
     fabric, switch = (
         min((name for member in members if (name := member.extra_info.get(key))), default=None)
@@ -191,10 +195,12 @@ def is_free(device: PciDevice) -> bool:
 def pool_order(pool: Pool) -> tuple[int | str, ...]:
     """Return a sort key that is unique within a host.
 
-    Pools with fewer tags come first, which keeps tagged devices for the requests that need them. The address is next.
+    Pools with fewer tags come first, which keeps tagged devices for the requests that need them. A project's used drives
+    precede the clean ones, which others can have. The address is next.
     """
     return (
         tag_count(pool),
+        pool.kept_for is None,
         pool.address,
         pool.product_id,
         pool.dev_type,
@@ -204,6 +210,7 @@ def pool_order(pool: Pool) -> tuple[int | str, ...]:
         pool.numa_node or 0,
         pool.parent_ifname or "",
         pool.rp_uuid or "",
+        pool.kept_for or "",
     )
 
 
@@ -229,4 +236,5 @@ def pool_key(member: PciDevice | Pool) -> Hashable:
         frozenset(tags.items()),
         parent_ifname,
         rp_uuid,
+        member.kept_for,
     )

@@ -28,6 +28,7 @@ class PciRequest:
     ``alias_name`` is set when the request comes from a flavor and None when it comes from a network
     port (then ``requester_id`` is the port's id). ``request_id`` is made once, when the API accepts
     the server, and is the same in the request spec, on the instance and on the devices.
+    ``project_id`` is not stored: the request spec sets it. Without it, no drive that holds data can serve the request.
     """
 
     request_id: str
@@ -36,6 +37,7 @@ class PciRequest:
     alias_name: str | None = None
     requester_id: str | None = None
     numa_policy: NumaPolicy | None = None
+    project_id: str | None = field(default=None, compare=False, repr=False)
 
     @property
     def policy(self) -> NumaPolicy:

@@ -1,7 +1,7 @@
 """Decides which functions are withheld because they give access to hardware that a guest has used. Pure.
 
 One ``Use`` per used function is the only stored fact. The condition ``cleaning`` of PCI devices and accelerators follows
-from it.
+from it. So does ``kept_for``: without a cleaner, a used drive is withheld only from other projects.
 """
 
 from __future__ import annotations
@@ -26,6 +26,7 @@ class Clearance(enum.StrEnum):
     CLEANER = "cleaner"
     PLACEMENT = "placement"  # an operator lowers the provider's reservation
     ADMIN = "admin"  # only that command: a drive may hold data that is still wanted
+    PROJECT = "project"  # like ADMIN, but the project whose data it holds may have it meanwhile
     BEFORE_START = "before_start"  # like CLEANER, and its owner cannot start until then
     UNUSED = "unused"  # by being freed: it is claimed, but no guest has had it
 
@@ -42,10 +43,20 @@ class Use:
     clearance: Clearance = Clearance.CLEANER
     instance_uuid: str | None = None
     claim_uuid: str | None = None
+    project_id: str | None = None  # only of a drive that a server has had
 
     @property
     def released(self) -> bool:
         return self.claim_uuid is None
+
+    @property
+    def is_kept(self) -> bool:
+        """Whether it is a free drive that its project may have again."""
+        return self.released and self.clearance is Clearance.PROJECT and self.project_id is not None
+
+    @property
+    def awaits_admin(self) -> bool:
+        return self.clearance is Clearance.ADMIN or (self.released and self.clearance is Clearance.PROJECT)
 
     @property
     def changed_hands(self) -> bool:
@@ -62,18 +73,33 @@ class Use:
         return same_serial and (self.vendor_id, self.product_id) == (other.vendor_id, other.product_id)
 
 
-def use_of(device: PciDevice, *, cleaner: bool, in_placement: bool) -> Use | None:
+def use_of(device: PciDevice, *, cleaner: bool, in_placement: bool, project_id: str | None = None) -> Use | None:
     """Return the record for a device that a guest has, or None if it needs no cleaning afterwards."""
-    if not (cleaner or device.one_time_use):
+    drive = is_drive(device.extra_info.get("class"))
+    if cleaner:
+        clearance = Clearance.CLEANER
+    elif device.one_time_use:
+        clearance = Clearance.PLACEMENT if in_placement else Clearance.CLEANER
+    elif drive:
+        clearance = Clearance.PROJECT
+    else:
         return None
-    clearance = Clearance.PLACEMENT if in_placement and not cleaner else Clearance.CLEANER
     identity = (device.address, device.vendor_id, device.product_id, device.serial, device.parent_addr)
-    return Use(*identity, clearance, device.instance_uuid, device.claim_uuid)
+    return Use(*identity, clearance, device.instance_uuid, device.claim_uuid, project_id if drive else None)
 
 
 def reported_use(report: Report) -> Use:
     identity = (report["address"], report["vendor_id"], report["product_id"])
     return Use(*identity, report.get("serial"), report.get("parent_addr"))
+
+
+def accelerator_use(report: Report, project_id: str | None, *, cleaner: bool) -> Use | None:
+    """Like ``use_of``, for an accelerator that is passed through whole."""
+    if not is_drive(report.get("class")):
+        return reported_use(report) if cleaner else None
+    return replace(
+        reported_use(report), clearance=Clearance.CLEANER if cleaner else Clearance.PROJECT, project_id=project_id
+    )
 
 
 def suspected_use(report: Report) -> Use:
@@ -101,6 +127,28 @@ def reachable_functions(devices: Devices, address: str, parent: str | None) -> s
 
 
 def exposed_by(uses: Iterable[Use], devices: Devices, address: str, parent: str | None) -> list[Use]:
+    """Return the released, uncleaned functions because of which nobody may have this function."""
+    reached = _reached(uses, devices, address, parent)
+    projects = {use.project_id for use in reached if use.is_kept}
+    return [use for use in reached if not use.is_kept or len(projects) > 1]
+
+
+def kept_for(uses: Iterable[Use], devices: Devices, address: str, parent: str | None) -> str | None:
+    """Return the project whose data on a free drive this function gives access to. ``exposed_by`` covers several."""
+    return next((use.project_id for use in _reached(uses, devices, address, parent) if use.is_kept), None)
+
+
+def with_projects(devices: Devices, uses: Collection[Use]) -> list[PciDevice]:
+    """Return the devices whose ``kept_for`` changes."""
+    kept, changed = [use for use in uses if use.is_kept], []
+    for device in devices.values():
+        project = kept_for(kept, devices, device.address, device.parent_addr) if kept and not device.owned else None
+        if project != device.kept_for:
+            changed.append(replace(device, kept_for=project))
+    return changed
+
+
+def _reached(uses: Iterable[Use], devices: Devices, address: str, parent: str | None) -> list[Use]:
     """Return the released, uncleaned functions to which this function gives access. Sibling VFs are independent."""
     related = reachable_functions(devices, address, parent)
     return [use for use in uses if use.released and (use.address in related or use.parent_addr == address)]
@@ -133,6 +181,13 @@ def problem_of(use: Use, host: str, failure: str | None) -> Problem | None:
             UNCLEANED,
             f"Drive {use.address} may hold a guest's data: the database was restored, or the drive was renumbered.",
             f"Save any data that you need. Then run {command}, which may erase it, or add --by-hand if it is clean.",
+        )
+    if use.clearance is Clearance.PROJECT:
+        owner = f"server {use.instance_uuid}, so only its project gets it" if use.project_id else "an unknown guest"
+        return Problem(
+            UNCLEANED,
+            f"Drive {use.address} holds the data of {owner}.",
+            f"To offer it to all, erase it, and run `jetbridge devices clean {host} {use.address} --by-hand`.",
         )
     if failure is None:
         return None

@@ -187,6 +187,7 @@ def request_key(spec: RequestSpec) -> Hashable:
         spec.networks,
         (spec.project_id, spec.required_shares) if spec.required_shares else None,
         spec.constraints.device_classes,
+        spec.project_id if spec.constraints.has_kept_drives else None,
         (spec.prefers_uefi, origin.has_run, origin.has_any_image, origin.hardware_version, origin.can_change_firmware),
         spec.constraints.tolerated_platforms,
     )

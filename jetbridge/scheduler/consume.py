@@ -61,9 +61,10 @@ def inventories_after(
 ) -> tuple[DeviceInventory, ...]:
     """Subtract the server's vGPUs and accelerators: from the chosen providers, or else from the fullest card that fits."""
     free = {each: each.free for each in inventories}
+    usable = _open_to(inventories, spec.project_id)
     for group in device_groups(spec):
         chosen = providers.get(group.requester_id, ())
-        cards = [each for each in inventories if each.provider in chosen] or candidates(group, inventories)
+        cards = [each for each in inventories if each.provider in chosen] or candidates(group, usable)
         for name, amount in group.resources.items():
             for card in sorted(cards, key=lambda card: (free[card] < amount, free[card])):
                 if card.resource_class == name:
@@ -71,6 +72,10 @@ def inventories_after(
                     free[card] -= taken
                     amount -= taken
     return tuple(each._replace(free=free[each]) for each in inventories)
+
+
+def _open_to(inventories: Sequence[DeviceInventory], project_id: str) -> list[DeviceInventory]:
+    return [each for each in inventories if each.is_open_to(project_id)]
 
 
 def pools_after(pools: Sequence[Pool], choice: Choice) -> tuple[Pool, ...]:

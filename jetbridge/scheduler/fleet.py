@@ -65,6 +65,7 @@ class Fleet:
         self.profiles: Sequence[int] = [mask_of(group) for group in groups.values()]
         """One mask per distinct ``HostState.profile``. Derived fleets share this object until a profile changes."""
         self.device_classes = frozenset(each for group in groups.values() for each in self[group[0]].device_classes)
+        self.drive_projects = frozenset(each for group in groups.values() for each in self[group[0]].drive_projects)
 
     @property
     def all(self) -> int:

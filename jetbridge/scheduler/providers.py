@@ -133,8 +133,10 @@ class ProviderChooser:
         except PlacementUnknownName as error:
             raise Refused(reasons.unknown(error, self._demand.left_to_ports(group, self._state))) from error
         cards = cards_of(self._state, amounts_of(group))
-        order = {card.provider: (card.suspect, card.free, card.name) for card in cards}
-        return sorted(found, key=lambda provider: (provider not in self._held, order.get(provider, (False, 0, ""))))
+        order = {card.provider: (card.suspect, card.kept_for is None, card.free, card.name) for card in cards}
+        closed = {card.provider for card in cards if not card.is_open_to(self._demand.spec.project_id)}
+        usable = [provider for provider in found if provider not in closed]
+        return sorted(usable, key=lambda provider: (provider not in self._held, order.get(provider, ())))
 
     def _require_providers(self, group: RequestGroup) -> Sequence[str]:
         if found := self._query(group):

@@ -150,6 +150,8 @@ def with_fleet_facts(spec: RequestSpec, fleet: Fleet) -> RequestSpec:
     constraints = spec.constraints.with_pending(fleet.pending) if spec.constraints.hosts else spec.constraints
     if spec.groups:
         constraints = replace(constraints, device_classes=fleet.device_classes)
+    if spec.project_id in fleet.drive_projects:
+        constraints = replace(constraints, has_kept_drives=True)
     if constraints.origin.has_run:
         own = fleet.states(fleet.named([constraints.origin.host] if constraints.origin.host else ()))
         origin = replace(constraints.origin, is_host_down=any(not state.alive for state in own))

@@ -9,6 +9,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from jetbridge.db import (
+    mobility,
     operations,
     request_specs,
     reservation_members,
@@ -22,7 +23,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import OverQuota
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.extra_specs.settings import GuestSettings
-from jetbridge.model.admission import Caller, Facts, depends_on_image, refusal, resolve
+from jetbridge.model.admission import Caller, Facts, needs_all_facts, refusal, resolve
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import Eviction
 from jetbridge.model.needs import Quota
@@ -59,24 +60,27 @@ def load(
 ) -> Facts:
     """Return the facts about a server. ``other_host`` defaults to the source of its unconfirmed move.
 
-    Without ``for_copy``, leave out the image's properties, on which only a copy of the disk or a new login depends.
+    Without ``for_copy``, leave out the image's properties, and the server's data on its host unless it is overdue.
+    Only a copy of the disk or a new login depends on them.
     """
     now, unfinished = utcnow(), operations.unfinished(conn, instance_uuid=server.uuid)
     other_host = other_host or next((each.fields.source_host for each in unfinished if each.state == "waiting"), None)
     agents = services.computes(conn, [host for host in (server.host, other_host) if host])
     up = {None, *(host for host, agent in agents.items() if agent.is_alive(now, down_time))}
     guest = _guest_settings(conn, server) if for_copy else GuestSettings()
+    eviction = overdue(conn, server, now)
     return Facts(
         server,
         unfinished,
         host_is_up=server.host in up,
         host_is_forced_down=any(agent.forced_down for host, agent in agents.items() if host == server.host),
         other_host_is_up=other_host in up,
-        eviction=overdue(conn, server, now),
+        eviction=eviction,
         locked_by_admin=server.locked and server_locks.holder(conn, server.uuid) == server_locks.ADMIN,
         needs_quiesce=bool(guest.flag("os_require_quiesce")),
         is_windows=guest.windows,
         hold=restore_holds.of_server(conn, server),
+        host_data=_host_data(conn, server, eviction, for_copy=for_copy),
     )
 
 
@@ -85,7 +89,7 @@ def require(
 ) -> tuple[Action, Facts]:
     """Return what the named action means for the server, and the facts that admit it. Raises its refusal."""
     action = resolve(name, server)
-    facts = load(conn, server, down_time, other_host=other_host, for_copy=depends_on_image(action))
+    facts = load(conn, server, down_time, other_host=other_host, for_copy=needs_all_facts(action))
     if error := refusal(action, facts, caller):
         raise error
     return action, facts
@@ -133,6 +137,10 @@ def reservation_end(conn: Connection, server: Server) -> datetime | None:
     if server.footprint is not Footprint.FULL:
         return None
     return reservation_members.end_times(conn, utcnow(), server.uuid).get(server.uuid)
+
+
+def _host_data(conn: Connection, server: Server, eviction: Eviction | None, *, for_copy: bool) -> str | None:
+    return mobility.host_data(conn, server) if for_copy or eviction else None
 
 
 def _guest_settings(conn: Connection, server: Server) -> GuestSettings:

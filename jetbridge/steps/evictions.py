@@ -13,7 +13,7 @@ from functools import partial
 from uuid import uuid4
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import actions, claims, queue, reservation_members, servers, time_limits
+from jetbridge.db import actions, claims, mobility, queue, reservation_members, servers, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -57,7 +57,7 @@ def evict(conn: Connection, server: Server, cause: Eviction, settings: Settings)
     """
     if server.deleted or server.host is None or server.is_released:
         return None
-    now, shelves = utcnow(), cause.shelves(server)
+    now, shelves = utcnow(), cause.shelves(server, mobility.host_data(conn, server, last_known=True))
     is_unconfirmed = server.vm_state is VmState.RESIZED  # its old claim holds devices too
     if cause is Eviction.PREEMPTION and not (is_unconfirmed or is_preemptible(server.flavor)):
         return None
@@ -79,9 +79,8 @@ def evict(conn: Connection, server: Server, cause: Eviction, settings: Settings)
         return workflows.proceed(conn, context, server, states.CONFIRM)
     runs = server.vm_state in (VmState.ACTIVE, VmState.PAUSED)
     if shelves:
-        return workflows.begin(
-            conn, context, server, str(action.kind), storing(start_guest=runs), transition=action.transition
-        )
+        update = storing(start_guest=runs, keeps_host_data=True)
+        return workflows.begin(conn, context, server, str(action.kind), update, transition=action.transition)
     return turns.begin_release(
         conn,
         context,
@@ -176,9 +175,13 @@ def promised_from(conn: Connection, server: Server, now: datetime) -> datetime |
     if is_preemptible(server.flavor):
         return now
     deadline = admission.deadline(conn, server)
-    if deadline and Eviction.TIME_LIMIT.shelves(server) and not queue.has_promises(conn, now):
+    if deadline and shelves_at_deadline(conn, server) and not queue.has_promises(conn, now):
         deadline = None
     return min(filter(None, (deadline, admission.reservation_end(conn, server))), default=None)
+
+
+def shelves_at_deadline(conn: Connection, server: Server) -> bool:
+    return Eviction.TIME_LIMIT.shelves(server, mobility.host_data(conn, server, last_known=True))
 
 
 def holds_resources(server: Server) -> bool:

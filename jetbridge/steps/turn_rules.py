@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.db import operations, pci_devices, servers, time_limits, turn_rules
+from jetbridge.db import mobility, operations, servers, time_limits, turn_rules
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.model.flavor import Flavor
@@ -20,14 +20,12 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.model.time_limit import Timer, has_limit, limit_seconds
 from jetbridge.model.turn_rules import Exemption, changes_running_limit, for_server, spec_with
-from jetbridge.pci.used import is_drive
 from jetbridge.steps import waiting_requests
 
 
 def effect(conn: Connection, server: Server, keys: Mapping[str, str]) -> tuple[Flavor, list[Exemption]]:
     """Return the server's flavor with those of the keys that it can take, and why it takes no others."""
-    has_drive = any(is_drive(each.extra_info.get("class")) for each in pci_devices.of_instance(conn, server.uuid))
-    return for_server(server, keys, has_drive=has_drive)
+    return for_server(server, keys, has_host_data=mobility.host_data(conn, server) is not None)
 
 
 def holds_gpus(server: Server) -> bool:

@@ -4,7 +4,7 @@ import pytest
 
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.system.reservations import ReservationClient, reservation_settings
-from tests.system.used_devices import DRIVE, NVME
+from tests.system.used_devices import DRIVE, NVME, request_cleaning
 
 WITH_DRIVE = {"pci_passthrough:alias": "GPU:1,NVME:1"}
 NUMA = {"cells": 2, "cpus_per_cell": 4, "memory_mb_per_cell": 8192}
@@ -39,6 +39,12 @@ def two_hosts(tmp_path_factory):
 @pytest.fixture
 def team(one_host):
     yield from cleared(one_host)
+    clear_drive(one_host)
+
+
+def clear_drive(team):
+    """Let any project have the drive again."""
+    request_cleaning(team.cloud, DRIVE["address"], by_hand=True).raise_for_status()
 
 
 @pytest.fixture

@@ -6,6 +6,7 @@ from tests.system.cloud import VF_CARD, VF_SPEC, fleet, host, running
 from tests.system.moves import Guest, new_port, post, prepare
 from tests.system.promises import (
     WITH_DRIVE,
+    clear_drive,
     one_host,  # noqa: F401
     pair,  # noqa: F401
     promise_findings,
@@ -45,6 +46,11 @@ def test_a_request_that_could_not_start_with_the_gpu_holds_nothing_and_shows_why
     team.cancel(team.reserve(plain, "bo"))
     team.remove(team.run(plain, "bo"))
     team.remove(other)
+    if blocker == "drive":
+        team.cloud.until(
+            lambda: "kept for another project" in team.wait_queued(waiting)["reason"], "the queue says why"
+        )
+        clear_drive(team)
     team.active(waiting)
 
 
@@ -103,6 +109,7 @@ def test_a_preemptible_server_is_not_counted_on_for_the_drive_that_it_would_keep
     assert not was_preempted(team, holder)
     for server in waiting, holder:
         team.remove(server)
+    clear_drive(team)
     team.reserve(regular, start=in_hours(1))
     assert "promised to a reservation" in team.refusal(spot, "bo")
 

@@ -25,11 +25,13 @@ from jetbridge.db import compute_nodes, servers, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HostNotFound, Invalid
+from jetbridge.model.admission import DESTROY_RULE
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.time_limit import has_limit, stated_seconds
-from jetbridge.model.workflow import storing
+from jetbridge.model.workflow import Update, storing
+from jetbridge.policy.engine import allowed
 from jetbridge.steps import gate, waiting, workflows
 
 STOPPED_AFTER_EVACUATION_SINCE = 95
@@ -74,7 +76,7 @@ def resize(call: Call, server_id: str, argument: Any) -> Response:
     keeps_reservations = partial(gate.require_request, quotas=services.quotas, server=server, spec=spec)
     gate.check(services.database, services.bus, call.context, "resize", keeps_reservations)
     try:
-        response = start(call, server, "resize", spec)
+        response = start(call, server, "resize", spec, _as_permitted(call, server))
     except DoesNotFit as error:
         if server_flavors.would_accept(call, server.uuid, new.flavorid):
             raise DoesNotFit(replace(error.misfit, flavor_in_place=new.flavorid)) from None
@@ -82,6 +84,11 @@ def resize(call: Call, server_id: str, argument: Any) -> Response:
     if mode := body.disk_config:
         call.services.database.write(lambda conn: servers.update(conn, server.uuid, auto_disk_config=mode == "AUTO"))
     return response
+
+
+def _as_permitted(call: Call, server: Server) -> Update:
+    """Only its host knows what was added to a running guest by hand, so it checks a colleague's request again."""
+    return storing(keeps_host_data=not allowed(call.context, DESTROY_RULE, server.project_id, server.user_id))
 
 
 def _require_time_left(call: Call, server: Server, flavor: Flavor) -> None:
@@ -101,7 +108,8 @@ def migrate(call: Call, server_id: str, argument: Any) -> Response:
     if body.host is not None:
         call.require("os_compute_api:os-migrate-server:migrate:host")
     server, spec = load_for_workflow(call, server_id, "migrate")
-    return start(call, server, "migrate", next_spec(call, server, spec, host=_destination(call, server, body.host)))
+    spec = next_spec(call, server, spec, host=_destination(call, server, body.host))
+    return start(call, server, "migrate", spec, _as_permitted(call, server))
 
 
 def evacuate(call: Call, server_id: str, argument: Any) -> Response:
@@ -143,7 +151,8 @@ def _confirm_or_revert(call: Call, server_id: str, name: str) -> None:
 
 
 def shelve(call: Call, server_id: str, argument: Any) -> Response:
-    return start(call, find(call, server_id), "shelve")
+    server = find(call, server_id)
+    return start(call, server, "shelve", update=_as_permitted(call, server))
 
 
 def shelve_offload(call: Call, server_id: str, argument: Any) -> Response:

@@ -19,7 +19,6 @@ from jetbridge.db import actions, choices, queue, reservation_members, reservati
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError
-from jetbridge.model.eviction import Eviction
 from jetbridge.model.refusals import name_in_commands
 from jetbridge.model.server import Footprint, Server, TaskState, VmState
 from jetbridge.model.time_limit import (
@@ -35,6 +34,7 @@ from jetbridge.model.time_limit import (
 )
 from jetbridge.steps import notice_events
 from jetbridge.steps.admission import reservation_end
+from jetbridge.steps.evictions import shelves_at_deadline
 from jetbridge.steps.stop_warnings import holds_gpus, warn_of_time_limit
 from jetbridge.views.deadlines import DeadlineList, DeadlineView
 
@@ -207,7 +207,7 @@ def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Se
     timer, refused = time_limits.of_server(conn, server), f"Cannot extend server {server.display_name}"
     if not has_limit(server):
         raise Conflict(f"{refused}: it has no time limit.").with_sentence("refused.no_deadline")
-    releasing = server.task_state is TaskState.POWERING_OFF and not Eviction.TIME_LIMIT.shelves(server)
+    releasing = server.task_state is TaskState.POWERING_OFF and not shelves_at_deadline(conn, server)
     if timer is None or server.task_state is TaskState.SHELVING or releasing:
         raise _not_running(call, server, seconds)
     allowed = timer.extendable_seconds(server.flavor, choices.extension_seconds(conn))

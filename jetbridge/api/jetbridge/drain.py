@@ -18,7 +18,7 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.recovery.from_disk import unused_disks
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
-from jetbridge.db import claims, compute_nodes, mobility, operations, pci_devices, request_specs, servers
+from jetbridge.db import claims, compute_nodes, mobility, operations, request_specs, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound
@@ -29,7 +29,6 @@ from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.model.workflow import storing
-from jetbridge.pci.used import is_drive
 from jetbridge.steps import gate, turns, workflows
 from jetbridge.views.drains import (
     DrainPlan,
@@ -158,6 +157,7 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
             is_starting, chosen = _own_move(call, server, host)
             if not is_starting:
                 _require_no_pending_move(server, host)
+            _require_no_host_data(call, server)
             loaded = load_for_workflow(call, server.uuid, "migrate-while-starting" if is_starting else "migrate")
             if chosen is None:
                 specs[server.uuid] = next_spec(call, *loaded)
@@ -165,7 +165,7 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
                 leaving.append(_move(server, chosen))
         except (Conflict, Forbidden, Invalid, NotFound) as error:
             blocked.append(_move(server, reason=error.message))
-    request = {"host": host, "specs": [_as_moved(call, on_host[uuid], spec) for uuid, spec in specs.items()]}
+    request = {"host": host, "specs": [_as_moved(on_host[uuid], spec) for uuid, spec in specs.items()]}
     moves = []
     for planned in call.services.bus.call(call.context, "scheduler", "plan_drain", request, source="api")["moves"]:
         uuid, destination, reason = planned["server"], planned["destination"], planned["reason"]
@@ -183,14 +183,9 @@ def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> 
     return [*leaving, *moves, *blocked]
 
 
-def _as_moved(call: Call, server: Server, spec: RequestSpec) -> dict[str, Any]:
+def _as_moved(server: Server, spec: RequestSpec) -> dict[str, Any]:
     """Return the request for which the destination needs room. The end of a job releases its server."""
-    if _running_job(server):
-        with call.services.database.read() as conn:
-            devices = pci_devices.of_instance(conn, server.uuid)
-        drives = {str(each.request_id) for each in devices if is_drive(each.extra_info.get("class"))}
-        spec = reduced(spec, Footprint.DISKS_ONLY, drives)
-    return request_specs.to_json(spec)
+    return request_specs.to_json(reduced(spec, Footprint.DISKS_ONLY, ()) if _running_job(server) else spec)
 
 
 def _running_job(server: Server) -> str | None:
@@ -212,14 +207,22 @@ def _require_no_pending_move(server: Server, host: str) -> None:
         raise Conflict(f"An unfinished move holds resources on {host}. Retry when it has ended.")
 
 
+def _require_no_host_data(call: Call, server: Server) -> None:
+    with call.services.database.read() as conn:
+        if host_data := mobility.host_data(conn, server):
+            raise Conflict(
+                f"It stays, because {host_data}. To move it without that data: openstack server migrate {server.uuid}"
+            )
+
+
 def _own_move(call: Call, server: Server, host: str) -> tuple[bool, str | None]:
     """Return whether a start or rescue can move the server, and the other host that it has chosen, if any."""
     if not (server.is_released and server.task_state):
         return False, None
     with call.services.database.read() as conn:
         own = turns.host_search_of(conn, server)
-        if own is None or mobility.has_drive(conn, server):
-            return False, None
+    if own is None:
+        return False, None
     hosts = own.fields.target_host, own.fields.source_host
     return True, next((each for each in hosts if each not in (None, host)), None)
 

@@ -19,7 +19,7 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
-from jetbridge.db import flavors, servers
+from jetbridge.db import flavors, mobility, servers
 from jetbridge.db import turn_rules as stored_rules
 from jetbridge.db.connection import Connection
 from jetbridge.db.server_filter import ServerFilter
@@ -55,7 +55,6 @@ _LIMIT_NOW = (
 _EXEMPTIONS = {
     Exemption.OWN_LIMIT: "It keeps the time limit that an admin has set for it.",
     Exemption.EPHEMERAL_DISK: f"It does not get the time limit: shelving would delete its ephemeral disk. {_RELEASE_INSTEAD}",
-    Exemption.PASSED_DRIVE: f"It does not get the time limit: shelving would take away its passed drive. {_RELEASE_INSTEAD}",
     Exemption.NO_REPORTER: "It does not get the idle limit: it was built without the load reporter.",
 }
 
@@ -200,7 +199,8 @@ def _server_view(conn: Connection, names: Names, server: Server, keys: dict[str,
         notes.append("Its present deadline stays. The new rules begin when it next claims its devices.")
     if limit and not present["time_limit"]:
         notes.append(_LIMIT_NOW.format(uuid=server.uuid, limit=limit))
-    ending: Literal["released", "shelved"] = "shelved" if shelves_at_limit(server) else "released"
+    shelves = shelves_at_limit(server) and not mobility.host_data(conn, server, last_known=True)
+    ending: Literal["released", "shelved"] = "shelved" if shelves else "released"
     return {
         "id": server.uuid,
         "name": server.display_name,

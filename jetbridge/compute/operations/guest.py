@@ -17,6 +17,7 @@ from jetbridge.compute import (
     jobs,
     lost_disks,
     manual_edits,
+    mobility,
     other_cards,
     ownership,
     rescues,
@@ -94,6 +95,8 @@ def shut_down(host: AgentHost, run: StepRun, waits: power.StopWaits) -> None:
     if not run.workflow.abandons_disk:
         ownership.require_folder(host, run.server)
         manual_edits.require_folder_replaceable(host, run.source)
+    if run.details.keeps_host_data:
+        mobility.require_no_host_data(host, run.source)
     ending = manual_edits.Scope.FOLDER if run.details.target_host == host.name else manual_edits.Scope.HOST
     manual_edits.report_losses(host, run.context, run.source, ending)
     power_off(host, run, waits)

@@ -110,9 +110,8 @@ class _Drain:
             self.conn, admission.delegate_of(self.context), server, "migrate", self.settings.service_down_time
         )
         assert move.spec is not None  # or it would not be as planned
-        queued = workflows.begin(
-            self.conn, self.context, server, "migration", storing(spec=move.spec, parent=self.operation_id)
-        )
+        update = storing(spec=move.spec, parent=self.operation_id, keeps_host_data=True)
+        queued = workflows.begin(self.conn, self.context, server, "migration", update)
         move.state, move.migration, move.spec = "moving", queued.id, None
         return queued
 

@@ -38,6 +38,7 @@ pci_devices = Table(
     Column("wiring", long_text()),  # how its assignment depends on other functions: a pci.wiring.Wiring
     Column("problem", long_text()),
     Column("suspect", Integer),  # 1 or NULL, because pools take the minimum, which PostgreSQL lacks for booleans
+    Column("kept_for", short_text(255)),  # the project whose data is on this free drive
     Column("deleted", Integer, nullable=False, default=0),
     Column("deleted_at", moment()),
     Column("claim_uuid", short_text(36)),
@@ -235,6 +236,7 @@ used_devices = Table(
     Column("clearance", short_text(16), nullable=False),
     Column("instance_uuid", short_text(36)),
     Column("claim_uuid", short_text(36)),
+    Column("project_id", short_text(255)),  # of a drive's data
 )
 
 device_holdings = Table(

@@ -124,6 +124,7 @@ class Details:
     was_on: bool = False  # the guest ran, or was paused, when the action began
     was_shut_down: bool = False  # by a step of this action, so a rollback restarts the guest
     resumed: bool = False  # the host starts the guest after its own boot
+    keeps_host_data: bool = False  # it fails if the server has data that cannot leave its host
     lost_card: bool = False  # the guest could not start with the card that its server held
 
     @classmethod

@@ -85,7 +85,8 @@ class DeviceFilter:
             if group.suffixed:
                 from_one_card |= Counter(amounts_of(group))
         for wanted in sorted(total.keys() & spec.constraints.device_classes):
-            if reason := _shortage_reason(cards_of(state, [wanted]), wanted.name, total[wanted], from_one_card[wanted]):
+            cards = [card.seen_by(spec.project_id) for card in cards_of(state, [wanted])]
+            if reason := _shortage_reason(cards, wanted.name, total[wanted], from_one_card[wanted]):
                 return reason
         return None
 

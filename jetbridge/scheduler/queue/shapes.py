@@ -16,6 +16,7 @@ from jetbridge.db import request_specs, volume_places
 from jetbridge.db.codec import canonical
 from jetbridge.db.connection import Connection
 from jetbridge.errors import PlacementUnknownName
+from jetbridge.model.host_state import DeviceInventory
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import AFFINITY_HINTS
@@ -88,6 +89,10 @@ def matching_pools(spec: RequestSpec, models: Collection[HostModel]) -> Iterator
             # Any other class may be an operator's own inventory, which only Placement knows.
             if name in offered or name == "VGPU" or is_device_profile(group):
                 yield count, {model.host.name: of_class(model, group, name) for model in models}
+
+
+def _can_supply(card: DeviceInventory, resource_class: str, group: RequestGroup, spec: RequestSpec) -> bool:
+    return card.resource_class == resource_class and may_serve(card, group) and card.is_open_to(spec.project_id)
 
 
 class _Members(NamedTuple):
@@ -194,9 +199,7 @@ class ShapeBuilder:
                 cards = (
                     name
                     for name, card in model.cards.items()
-                    if card.resource_class == resource_class
-                    and may_serve(card, group)
-                    and self._allows(group, card.provider, root)
+                    if _can_supply(card, resource_class, group, spec) and self._allows(group, card.provider, root)
                 )
                 yield Need(group.resources[resource_class], frozenset(cards))
 

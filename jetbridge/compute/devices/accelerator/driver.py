@@ -207,7 +207,9 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders, ExchangesC
             {device.address for device in pci_devices.of_instance(tx.conn, claim.server.uuid)} if uses else ()
         )
         to_clean = [use for use in uses if use.claim_uuid == claim.uuid and use.address not in {*passed_through, *kept}]
-        used_devices.change(tx.conn, claim.compute_node_id, save=[replace(use, claim_uuid=None) for use in to_clean])
+        project = claim.server.project_id  # it may have changed since the claim
+        released = [replace(use, claim_uuid=None, project_id=use.project_id and project) for use in to_clean]
+        used_devices.change(tx.conn, claim.compute_node_id, save=released)
         if to_clean:
             tx.follow_ups.update((FollowUp.CLEAN, FollowUp.REPORT))
 

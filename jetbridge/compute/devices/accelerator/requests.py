@@ -39,7 +39,7 @@ from jetbridge.model.accelerator import ArqState, AttachType, ServerArq, address
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Footprint, Server
 from jetbridge.pci.port import ACCELERATOR_VNICS
-from jetbridge.pci.used import Use, exposed_by, reported_use
+from jetbridge.pci.used import Use, accelerator_use, exposed_by, kept_for, reported_use
 from jetbridge.virt.node_xml import mdev_name_of, mdev_xml, pci_node_name
 
 logger = logging.getLogger(__name__)
@@ -210,9 +210,11 @@ def _record_attached(
         if handle is not None and handle.arq_uuid != arq.uuid:
             raise BuildAborted(server=server.uuid, reason=f"accelerator request {arq.uuid} was deleted or unbound")
         if report := reports.get(address_of(arq.attach_info) or ""):
-            use = replace(reported_use(report), instance_uuid=server.uuid, claim_uuid=claim_uuid)
-            _refuse_uncleaned(conn, node_id, use)
-            if handle is not None and arq.attach_type == AttachType.PCI and host.settings.pci_cleaner is not None:
+            _refuse_uncleaned(conn, node_id, reported_use(report), server.project_id)
+            cleaner = handle is not None and host.settings.pci_cleaner is not None  # not for an external Cyborg
+            use = accelerator_use(report, server.project_id, cleaner=cleaner)
+            if use is not None and arq.attach_type == AttachType.PCI:
+                use = replace(use, instance_uuid=server.uuid, claim_uuid=claim_uuid)
                 earlier = used_devices.of_node(conn, node_id).get(use.address)
                 clearance = earlier.clearance if earlier and earlier.changed_hands else use.clearance
                 used_devices.change(conn, node_id, save=[replace(use, clearance=clearance)])
@@ -223,12 +225,14 @@ def _record_attached(
     host.database.write(write)
 
 
-def _refuse_uncleaned(conn: Connection, node_id: int, new_use: Use) -> None:
+def _refuse_uncleaned(conn: Connection, node_id: int, new_use: Use, project_id: str) -> None:
     """Raise ``PlacementOutdated`` if the function awaits cleaning. An external Cyborg does not track that."""
     uses = used_devices.of_node(conn, node_id).values()
     devices = {device.address: device for device in pci_devices.of_host(conn, node_id)} if uses else {}
     if uncleaned := exposed_by(uses, devices, new_use.address, new_use.parent_addr):
         raise PlacementOutdated(reason=f"device {uncleaned[0].address} was used, and is not cleaned yet")
+    if kept_for(uses, devices, new_use.address, new_use.parent_addr) not in (None, project_id):
+        raise PlacementOutdated(reason=f"device {new_use.address} gives access to a drive with another project's data")
 
 
 def _check_complete(server: Server, rows: Sequence[ServerArq]) -> None:

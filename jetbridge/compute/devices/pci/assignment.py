@@ -22,7 +22,7 @@ from jetbridge.pci.fit import AffinityCells, Choice, Refusal, fit, pick_devices
 from jetbridge.pci.pool import Level, pools_of
 from jetbridge.pci.request import PciRequest
 from jetbridge.pci.sync import after_free
-from jetbridge.pci.used import CLEANED, MARK, USED, Clearance
+from jetbridge.pci.used import CLEANED, MARK, USED, Clearance, Use, is_drive
 
 logger = logging.getLogger(__name__)
 
@@ -52,9 +52,8 @@ def claim_devices(
             claimed_addresses.append(address)
     claimed = [devices[address] for address in sorted(claimed_addresses)]
     _save(host, tx, before, devices, "Claimed", claimed)
-    used_devices.change(
-        tx.conn, claim.compute_node_id, save=[use for each in claimed if (use := device_use(host, each))]
-    )
+    uses = (device_use(host, each, claim.server.project_id) for each in claimed)
+    used_devices.change(tx.conn, claim.compute_node_id, save=list(filter(None, uses)))
     return claimed
 
 
@@ -145,8 +144,7 @@ def _record_release(
         device.address for device in owned if device.one_time_use or after[device.address].one_time_use
     }
     uses = (
-        device_use(host, replace(each, claim_uuid=None, one_time_use=each.address in one_time_use_addresses))
-        for each in owned
+        _released_use(host, tx, replace(each, one_time_use=each.address in one_time_use_addresses)) for each in owned
     )
     released = [use for use in uses if use is not None]
     recorded = used_devices.of_node(tx.conn, node_id) if released else {}
@@ -157,6 +155,13 @@ def _record_release(
         tx.follow_ups.add(FollowUp.CLEAN)
     if one_time_use_addresses:
         tx.follow_ups.add(FollowUp.REPORT)
+
+
+def _released_use(host: AgentHost, tx: HostTransaction, device: PciDevice) -> Use | None:
+    """A drive's server may have changed project since its claim."""
+    drive = is_drive(device.extra_info.get("class"))
+    project_id = used_devices.project_of(tx.conn, device.instance_uuid) if drive else None
+    return device_use(host, replace(device, claim_uuid=None), project_id)
 
 
 def _save(

@@ -61,7 +61,7 @@ def clean_waiting(host: AgentHost, background: Background, changed: Callable[[],
 
 
 def clean(host: AgentHost, address: str, background: Background, changed: Callable[[], None], *, by_hand: bool) -> str:
-    """Run the cleaner again, or mark the device clean if ``by_hand`` is set or there is no cleaner.
+    """Run the cleaner again, or mark the device clean if ``by_hand`` is set or there is no cleaner. A drive needs ``by_hand``.
 
     Return the cleaning's state, or ``NOT_WAITING``. Raises ``NotFound`` or ``Conflict``.
     """
@@ -78,6 +78,11 @@ def clean(host: AgentHost, address: str, background: Background, changed: Callab
         _require_free(host, functions, address)
         if not any(use.awaits_cleaning for use in functions.covered_by(address)):
             return False
+        if not by_hand and any(use.released and use.awaits_admin for use in functions.covered_by(address)):
+            raise Conflict(
+                reason=f"drive {address} of host {host.name} holds a guest's data, and the host has no [pci]cleaner."
+                " Erase the drive yourself, then repeat with --by-hand"
+            )
         if _is_being_cleaned(conn, node.id, address):
             raise Conflict(reason=f"device {address} of host {host.name} is being cleaned: wait until that has ended")
         server = _last_server(functions, address)

@@ -21,9 +21,10 @@ from jetbridge.pci.health import ids_of
 from jetbridge.pci.iommu import Reports
 from jetbridge.pci.survey import Records, Survey
 from jetbridge.pci.used import (
-    Clearance,
     Use,
+    accelerator_use,
     exposed_by,
+    is_drive,
     reachable_functions,
     reported_use,
     suspected,
@@ -97,7 +98,7 @@ class Functions:
         return [use for use in self.uses.values() if address in (use.address, use.parent_addr)]
 
     def awaits_admin(self, address: str) -> bool:
-        return any(use.clearance is Clearance.ADMIN for use in self.covered_by(address))
+        return any(use.awaits_admin for use in self.covered_by(address))
 
     def disturbed_by(self, address: str, others: Collection[str]) -> list[str]:
         """Return those of ``others`` that a reset or wipe of the function would affect."""
@@ -109,8 +110,9 @@ def _accelerator_use(card: Accelerator, address: str) -> Use:
     return Use(address, card.vendor_id, card.product_id, None, card.address if card.address != address else None)
 
 
-def device_use(host: AgentHost, device: PciDevice) -> Use | None:
-    return use_of(device, cleaner=host.settings.pci_cleaner is not None, in_placement=host.settings.pci_in_placement)
+def device_use(host: AgentHost, device: PciDevice, project_id: str | None = None) -> Use | None:
+    cleaner, in_placement = host.settings.pci_cleaner is not None, host.settings.pci_in_placement
+    return use_of(device, cleaner=cleaner, in_placement=in_placement, project_id=project_id)
 
 
 @dataclass(frozen=True)
@@ -143,7 +145,7 @@ def plan_update(
     reports, offered = survey.reports, {*survey.allowed, *survey.accelerators}
     # A guest may have used these functions after the backup, so the database has no record of it.
     history_lost = offered if restored else _unseen_after_restore(conn, offered, reports, known)
-    if not (restored or history_lost or host.settings.pci_cleaner or used_devices.of_node(conn, node_id)):
+    if not (restored or history_lost or _records_accelerators(host, survey) or used_devices.of_node(conn, node_id)):
         return Update()
 
     functions = Functions.read(conn, node_id)
@@ -167,6 +169,14 @@ def plan_update(
     if evidence is not None:
         save += _assigned_at_restore(host, conn, functions, survey, evidence)
     return Update(save, drop=replaced | {use.address for use in renumbered}, restored=restored)
+
+
+def _records_accelerators(host: AgentHost, survey: Survey) -> bool:
+    return host.settings.pci_cleaner is not None or _has_drive(survey.reports, survey.accelerators)
+
+
+def _has_drive(reports: Reports, addresses: Collection[str]) -> bool:
+    return any(is_drive(reports[address].get("class")) for address in addresses)
 
 
 def _outdated_records(
@@ -214,7 +224,7 @@ def _assigned_at_restore(
     only_bound = [
         suspected_use(reports[address])
         for address in sorted(assigned.intersection(functions.handles, reports) - {*records, *functions.uses})
-        if cleaner
+        if _needs_cleaning(host, survey, address)
     ]
     return [*beside, *suspects, *only_bound]
 
@@ -250,24 +260,26 @@ def _absent_functions(
 
 def _needs_cleaning(host: AgentHost, survey: Survey, address: str) -> bool:
     spec = survey.allowed.get(address)
-    return host.settings.pci_cleaner is not None or (spec is not None and spec.tags.get("one_time_use") == "true")
+    is_one_time_use = spec is not None and spec.tags.get("one_time_use") == "true"
+    return host.settings.pci_cleaner is not None or is_one_time_use or _has_drive(survey.reports, [address])
 
 
 def _unrecorded_accelerators(host: AgentHost, conn: Connection, functions: Functions, reports: Reports) -> list[Use]:
-    """Return records for the accelerators that guests got before the host had a cleaner."""
-    if host.settings.pci_cleaner is None:
-        return []
+    """Return records for the accelerators that guests got before the host had a cleaner, or recorded drives."""
     unrecorded = [
         handle
         for address, handle in functions.handles.items()
         if handle.arq_uuid and address in reports and address not in functions.uses
     ]
     arqs = {arq.arq_uuid: arq for arq in server_arqs.of_host(conn, host.name) if arq.attach_type} if unrecorded else {}
-    return [
-        replace(reported_use(reports[handle.address]), instance_uuid=arq.instance_uuid, claim_uuid=arq.claim_uuid)
-        for handle in unrecorded
-        if (arq := arqs.get(handle.arq_uuid))
-    ]
+    cleaner, uses = host.settings.pci_cleaner is not None, []
+    for handle in unrecorded:
+        if (arq := arqs.get(str(handle.arq_uuid))) is None:
+            continue
+        project_id = used_devices.project_of(conn, arq.instance_uuid)
+        if use := accelerator_use(reports[handle.address], project_id, cleaner=cleaner):
+            uses.append(replace(use, instance_uuid=arq.instance_uuid, claim_uuid=arq.claim_uuid))
+    return uses
 
 
 def orphaned(conn: Connection, node_id: int, functions: Functions) -> list[Use]:
