@@ -412,17 +412,19 @@ def test_the_former_owner_is_told_and_a_leavers_failed_wait_is_no_error(start):
 
 @pytest.mark.slow
 @pytest.mark.all_in_one
-def test_a_database_from_before_a_move_names_its_loss_and_the_move_can_be_made_again(start):
+def test_a_database_from_before_a_move_does_not_give_the_server_back(start):
     site = start()
     train = site.server("train", "bo")
     site.volume("results", "bo", train)
     site.type("stop", "train", user="bo")
     back_up(site.cloud)
     site.user("reassign", "bo", "--to", "ana", "--yes")
-    assert f"server 'train' ({train}) loses its later changes of: project" in restore(site.cloud)
+    assert "servers stay with their later owners" in restore(site.cloud)
     site.cloud.start()
     site.cloud.client.auth = ("admin", "secret")
     routed.sync(site.cloud)
-    site.user("reassign", "bo", "--to", "ana", "--yes")
+    assert site.send("GET", f"/servers/{train}", user="bo").status_code == 404
+    for table in ("instances", "volumes", "ports"):
+        assert site.cloud.sql(f"SELECT DISTINCT project_id FROM {table}") == [(VISION,)]
     site.type("start", "train")
     site.audit()
