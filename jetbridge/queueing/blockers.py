@@ -9,10 +9,11 @@ from collections.abc import Hashable, Iterator, Sequence
 from math import inf
 from typing import NamedTuple
 
-from jetbridge.queueing.decisions import Cause
+from jetbridge.queueing.decisions import Cause, Turn
 from jetbridge.queueing.planner import Planner
+from jetbridge.queueing.slots import may_use
 from jetbridge.queueing.state import Demand, Request
-from jetbridge.queueing.timetable import Timetable
+from jetbridge.queueing.timetable import Slot, Timetable
 
 
 class UnusedPlace(NamedTuple):
@@ -48,6 +49,28 @@ def reservations_in_the_way(planner: Planner, request: Request, unused: Sequence
             if cards.compete(place.demand, _lacking(planner, request, place.host)):
                 found.add(place.reservation)
     return tuple(sorted(found))
+
+
+def unusable_reservation(planner: Planner, request: Request, turn: Turn | None) -> str | None:
+    """Return a reservation of the request's project that it waits behind, because it is for another flavor or server."""
+    if request.flavor is None or request.preemptible or (turn is not None and turn.place.reservation):
+        return None
+    start = planner.table.seconds(turn.start) if turn else inf
+    for slot in planner.table.all_slots():
+        is_own_and_unused = slot.reservation.project == request.project and slot.holder is None
+        if is_own_and_unused and slot.start < start and _is_in_the_way(planner, request, slot):
+            return slot.reservation.id
+    return None
+
+
+def _is_in_the_way(planner: Planner, request: Request, slot: Slot) -> bool:
+    obstacles, reserved = planner.held_back.get(request.server, {}), slot.reservation.shape.demands.get(slot.host)
+    if reserved is None or slot.host not in obstacles or may_use(request, slot):
+        return False
+    wanted = request.shape.demands[slot.host]
+    if not wanted.needs:
+        return obstacles[slot.host] is Cause.RESERVED
+    return planner.table.firm(slot.host).cards.compete(reserved, wanted)
 
 
 def wanted_holders(planner: Planner, ordered: Sequence[Request]) -> dict[str, str]:

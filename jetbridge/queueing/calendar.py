@@ -11,13 +11,15 @@ from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
+from functools import lru_cache
 from math import inf
+from operator import add
 
 from jetbridge.queueing.decisions import Cause
 from jetbridge.queueing.entries import UNDATED, Booking, Hold
 from jetbridge.queueing.headroom import least_left
 from jetbridge.queueing.replay import Replay, latest_first
-from jetbridge.queueing.resources import Resource, cards_of, required
+from jetbridge.queueing.resources import Cards, Resource, cards_of, required
 from jetbridge.queueing.state import Demand, Growth, Holder, Host, Need
 
 MAX_AHEAD = 8
@@ -64,6 +66,7 @@ class Calendar:
         self.bookings = list(bookings)
         self.yielding = tuple(yielding)
         self._steps: dict[Resource, _StepFunction] = {}
+        self._narrowed: dict[Demand, Demand] = {}
         self._unheld: dict[Resource, int] = {}
         self._headroom: dict[tuple[Demand, tuple[Demand, ...]], Mapping[Resource, int]] = {}
 
@@ -178,11 +181,14 @@ class Calendar:
         demand = new.demand
         if not self.has_room(demand):
             return Cause.BUSY
-        broken = self.conflict(demand, 0, new.end) and self.conflict(self.narrowed(demand), 0, new.end)
-        broken = broken or self.broken_by(new)
+        broken = self.conflict_now(new) or self.broken_by(new)
         if broken is None and new.open_ended:
             broken = self.undated_in_the_way(new._replace(demand=self.narrowed(demand)))
         return None if broken is None else Cause.BUSY if broken is new else broken.cause
+
+    def conflict_now(self, new: Booking) -> Booking | None:
+        """Like ``conflict``, for a server that claims now, and so cannot get the devices that others hold."""
+        return self.conflict(new.demand, 0, new.end) and self.conflict(self.narrowed(new.demand), 0, new.end)
 
     def fits(self, new: Booking) -> bool:
         """Return whether a server could claim at any time of the booking, and stay until its end."""
@@ -289,6 +295,11 @@ class Calendar:
 
     def narrowed(self, demand: Demand) -> Demand:
         """Return the demand without the pools that running servers occupy and are not about to release."""
+        if demand not in self._narrowed:
+            self._narrowed[demand] = self._without_held_pools(demand)
+        return self._narrowed[demand]
+
+    def _without_held_pools(self, demand: Demand) -> Demand:
         held = self._held(hold for hold in self.holds if hold.until and not hold.holder.leaving)
         card_of, free = self.cards.card_of, self.cards.free
 
@@ -346,26 +357,17 @@ class Calendar:
         return self._steps_from_gains(self.host.amounts.get(name, 0), gains)
 
     def _free_devices(self, pools: frozenset[str]) -> _StepFunction:
-        """Return the free devices of the pools over time.
+        total, gains = _claimed_gains(self.cards, pools, tuple(hold.holder.demand.needs for hold in self.holds))
+        unclaimed = [self._unclaimed(hold.holder.demand, pools) for hold in self.holds]
+        return self._steps_from_gains(total, list(map(add, gains, unclaimed)))
 
-        The holders are added to an empty host, the last to leave first. The devices that each one removes are then
-        exactly those that become free when it ends.
-        """
-        cards = self.cards
-        free = {card: cards.free(card, pools, {}) for card in cards.cards(pools)}
-        total, gains = sum(free.values()), []
-        held: Counter[str] = Counter()
-        for holder, _ in reversed(self.holds):
-            gain = 0
-            for count, names in holder.demand.needs:
-                if len(names) > 1:
-                    gain += cards.taken(self.narrowed(Demand((Need(count, names),))), pools)
-                elif (card := cards.card_of.get(name := next(iter(names), ""))) in free and card is not None:
-                    held[name] += count
-                    before, free[card] = free[card], cards.free(card, pools, held)
-                    gain += before - free[card]
-            gains.append(gain)
-        return self._steps_from_gains(total, gains[::-1])
+    def _unclaimed(self, demand: Demand, pools: frozenset[str]) -> int:
+        """Return the most devices of the pools that a holder could still choose."""
+        taken = 0
+        for need in demand.needs:
+            if len(need.pools) > 1:
+                taken += self.cards.taken(self.narrowed(Demand((need,))), pools)
+        return taken
 
     def _steps_from_gains(self, total: int, gains: list[int]) -> _StepFunction:
         """Return a step function that rises by each hold's gain at its end, up to ``total``."""
@@ -377,6 +379,29 @@ class Calendar:
                 times.append(until)
                 values.append(values[-1] + gain)
         return _StepFunction(times, values)
+
+
+@lru_cache(maxsize=4096)
+def _claimed_gains(
+    cards: Cards, pools: frozenset[str], holders: tuple[tuple[Need, ...], ...]
+) -> tuple[int, tuple[int, ...]]:
+    """Return the devices of the pools on the empty host, and the claimed ones that each holder frees, in this order.
+
+    The holders are added to an empty host, the last to leave first. The devices that each one removes are then
+    exactly those that become free when it ends.
+    """
+    free = {card: cards.free(card, pools, {}) for card in cards.cards(pools)}
+    total, gains = sum(free.values()), []
+    held: Counter[str] = Counter()
+    for needs in reversed(holders):
+        gain = 0
+        for count, names in needs:
+            if len(names) == 1 and (card := cards.card_of.get(name := min(names))) in free and card is not None:
+                held[name] += count
+                before, free[card] = free[card], cards.free(card, pools, held)
+                gain += before - free[card]
+        gains.append(gain)
+    return total, tuple(reversed(gains))
 
 
 def _first_new(refused: list[tuple[Booking, str]], before: list[tuple[Booking, str]]) -> Booking | None:

@@ -34,10 +34,18 @@ class Start(NamedTuple):
 
 
 class Place(NamedTuple):
-    """Where a request is expected to run: its host, and the reservation if it takes a slot of one."""
+    """Where a request is expected to run. If it takes a slot, ``reservation`` is the last that it would carry on into."""
 
     host: str
     reservation: str | None = None
+
+
+class Turn(NamedTuple):
+    """When and where a server begins to run. With ``after_idle``, it counts on the release of idle servers."""
+
+    start: datetime
+    place: Place
+    after_idle: bool = False
 
 
 class Wait(NamedTuple):
@@ -47,6 +55,7 @@ class Wait(NamedTuple):
     this request and no end is known, ``in_the_way`` has the servers without a time limit that it waits for, largest first.
     ``unused`` has the reservations whose unused devices it waits for. ``starts_with`` is the longest duration that it
     could state to start now, in seconds. ``place`` belongs to ``expected``, and may differ from the promise.
+    ``unusable`` is a reservation of its project that it waits behind, because that is for another flavor or server.
     """
 
     position: int
@@ -58,6 +67,7 @@ class Wait(NamedTuple):
     unused: tuple[str, ...] = ()
     starts_with: int | None = None
     place: Place | None = None
+    unusable: str | None = None
 
 
 class Preemption(NamedTuple):

@@ -6,22 +6,62 @@ import math
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Sequence
 from datetime import datetime, timedelta
-from functools import cache
+from functools import lru_cache
 from math import inf
+from typing import NamedTuple, TypeVar
 
-from jetbridge.queueing.state import Person, Request, Shape, State
+from jetbridge.queueing.state import Demand, Person, Request, Shape, State
 
 ASSUMED_SECONDS = 3600
 """A server without a time limit is expected to hold its devices this much longer."""
 
+_T = TypeVar("_T")
 _Pools = frozenset[tuple[str, str]]
 """Pairs of a host and a pool."""
+
+
+class _Meter(NamedTuple):
+    """The decayed ``hours`` at the time ``since``, and the ``devices`` that are held from then on."""
+
+    hours: float
+    since: datetime
+    devices: int = 0
 
 
 def decayed_hours(start: datetime, end: datetime | None, now: datetime, half_life: timedelta) -> float:
     """Return the hours for which one device was held, with each moment's weight halved for every ``half_life`` of age."""
     since, until = max((now - start) / half_life, 0), max((now - (end or now)) / half_life, 0)
     return max(math.exp2(-until) - math.exp2(-since), 0) * (half_life / timedelta(hours=1)) / math.log(2)
+
+
+class GrowingUsage:
+    """The usage of a state at later times, while people hold devices."""
+
+    def __init__(self, state: State) -> None:
+        self._half_life = timedelta(seconds=state.rules.half_life)
+        self._projects = {project: _Meter(hours, state.now) for project, hours in state.usage.items()}
+        self._people = {person: _Meter(hours, state.now) for person, hours in state.personal_usage.items()}
+
+    def change(self, time: datetime, person: Person, demand: Demand, servers: int) -> None:
+        """Record that the person has this many more servers of the demand from ``time`` on."""
+        if devices := servers * demand.devices:
+            self._projects[person[0]] = self._changed(self._projects.get(person[0]), time, devices)
+            self._people[person] = self._changed(self._people.get(person), time, devices)
+
+    def at(self, time: datetime) -> tuple[dict[str, float], dict[Person, float]]:
+        """Return ``State.usage`` and ``State.personal_usage`` for a time after the last change."""
+        projects = {project: self._hours(meter, time) for project, meter in self._projects.items()}
+        return projects, {person: self._hours(meter, time) for person, meter in self._people.items()}
+
+    def _changed(self, meter: _Meter | None, time: datetime, devices: int) -> _Meter:
+        meter = meter or _Meter(0, time)
+        return _Meter(self._hours(meter, time), time, meter.devices + devices)
+
+    def _hours(self, meter: _Meter, time: datetime) -> float:
+        earlier = meter.hours * math.exp2((meter.since - time) / self._half_life)
+        if not meter.devices:
+            return earlier
+        return earlier + meter.devices * decayed_hours(meter.since, None, time, self._half_life)
 
 
 def in_order(state: State, requests: Iterable[Request]) -> list[Request]:
@@ -56,25 +96,34 @@ def _usage_at_turn(state: State, ordered: Sequence[Request]) -> dict[str, float]
     By past usage alone, a sweep would take all GPUs that become free together. It would also be forecast to run in one
     piece, although each of its turns moves the rest back.
     """
-    available = {host.name for host in state.hosts if host.available}
-
-    @cache
-    def wanted(shape: Shape, only: str | None) -> tuple[_Pools, int]:
-        demands = {host: each for host, each in shape.demands.items() if host in available and only in (None, host)}
-        pools = frozenset((host, pool) for host, each in demands.items() for need in each.needs for pool in need.pools)
-        return pools, min((each.devices for each in demands.values()), default=0)
-
+    available = _shared(frozenset(host.name for host in state.hosts if host.available))
     used = _usage_after_running_turns(state)
     requested: dict[Person, dict[_Pools, float]] = defaultdict(lambda: defaultdict(float))
     found = {}
     for request in ordered:
-        pools, devices = wanted(request.shape, request.host)
-        earlier = requested[request.owner]
-        ahead = sum(hours for others, hours in earlier.items() if not others.isdisjoint(pools))
-        found[request.server] = used[request.owner] + ahead
-        seconds = ASSUMED_SECONDS if request.length == inf else request.length
-        earlier[pools] += devices * seconds / 3600
+        pools, devices = _wanted(request.shape, request.host, available)
+        owner, length = request.owner, request.length
+        earlier, ahead = requested[owner], 0.0
+        for others, hours in earlier.items():
+            if not others.isdisjoint(pools):
+                ahead += hours
+        found[request.server] = used[owner] + ahead
+        earlier[pools] += devices * (ASSUMED_SECONDS if length == inf else length) / 3600
     return found
+
+
+@lru_cache(maxsize=1024)
+def _wanted(shape: Shape, only: str | None, available: frozenset[str]) -> tuple[_Pools, int]:
+    """Return the pools that a request could use, and its least number of devices."""
+    demands = {host: each for host, each in shape.demands.items() if host in available and only in (None, host)}
+    pools = frozenset((host, pool) for host, each in demands.items() for need in each.needs for pool in need.pools)
+    return _shared(pools), min((each.devices for each in demands.values()), default=0)
+
+
+@lru_cache(maxsize=1024)
+def _shared(members: frozenset[_T]) -> frozenset[_T]:
+    """Return one object for equal sets, so that a look-up need not compare their members."""
+    return members
 
 
 def _usage_after_running_turns(state: State) -> defaultdict[Person, float]:

@@ -38,17 +38,6 @@ def idle_victims(state: State) -> Preemption | None:
     return None
 
 
-def after_warnings(state: State) -> State:
-    """Return the state in which the warned servers stay idle, and end when their warnings do."""
-    holders = [
-        each._replace(ends=min(end := max(state.idle[each.server], state.now), each.ends or end), keeps_disk=True)
-        if each.server in state.idle and not each.leaving
-        else each
-        for each in state.holders
-    ]
-    return replace(state, holders=holders, idle={})
-
-
 def _turns(state: State, released: Collection[str]) -> dict[str, str]:
     """Return the host of each request that would have its turn within one hand-over, in the order of the queue."""
     holders = [

@@ -62,11 +62,12 @@ class Planner:
         self.slots = OpenSlots(self.table)  # the reserved places that a request can still take
         self.groups = groups.Decisions()  # each affinity group's host, and the members that start together
         self.soon = self.table.turnover + 1  # the latest start that needs no more than one turnover
-        self._far = state.rules.longest_pass + self.soon  # a stated duration that ends later is not counted on
+        self.far = state.rules.longest_pass + self.soon  # a stated duration that ends later is not counted on
 
         # The decisions. Each key is a server.
         self.starts: dict[str, Start] = {}  # these have their turn now
         self.promises: dict[str, Promise] = {}  # these have it later
+        self.slot_turns: dict[str, Promise] = {}  # these have it later in a slot, which is booked in any case
         self.preemptions: list[Preemption] = []  # the victims that make room for some of the promises
 
         # Why requests wait, for ``waits.py``. No decision depends on these.
@@ -86,15 +87,20 @@ class Planner:
                 reserved.append(request)
             else:
                 others.append(request)
-        self._backfill(others, every_kind)
+        self.backfill(others, every_kind=every_kind)
         return reserved + groups.side_by_side(others, self.groups.together)
 
-    def _backfill(self, ordered: list[Request], every_kind: bool) -> None:
-        """A long queue has few kinds of request, so each kind's answers are remembered."""
+    def backfill(
+        self, ordered: Iterable[Request], *, every_kind: bool = False, is_settled: Callable[[], bool] = lambda: False
+    ) -> None:
+        """Start or promise the requests in this order, until a start or a promise leaves the plan ``is_settled``.
+
+        A long queue has few kinds of request, so each kind's answers are remembered.
+        """
         refused: dict[Hashable, _Refused] = {}
         unplaceable: set[Hashable] = set()  # the kinds that can get no promise
         promised = 0
-        for request in self._turns(ordered):
+        for request in self._turns(ordered, is_settled):
             kind, seconds = self._kind(request), request.length
             is_first_refusal = kind not in refused
             if is_first_refusal or seconds < refused[kind].seconds:
@@ -136,19 +142,21 @@ class Planner:
 
     # --- affinity groups ---
 
-    def _turns(self, ordered: list[Request]) -> Iterator[Request]:
+    def _turns(self, ordered: Iterable[Request], is_settled: Callable[[], bool]) -> Iterator[Request]:
         """Yield the requests in order. Those of an affinity group that start together have one turn, the first one's."""
         first_turns: dict[str, Request] = {}  # by group
         for request in ordered:
             if (group := request.affinity) is None:
                 yield request
             elif group not in first_turns:
-                first_turns[group] = self.with_group(request, ordered)
+                first_turns[group] = self.with_group(request, list(ordered))
                 yield first_turns[group]
             elif first_turns[group].members and group not in self.groups.hosts:
                 self.groups.together.add(request.server)  # it must not decide the host alone
             elif request.server not in self.groups.together:
                 yield request
+            if (request.server in self.starts or request.server in self.promises) and is_settled():
+                return
 
     def with_group(self, request: Request, waiting: Sequence[Request] = ()) -> Request:
         """Join the request with as many of its affinity group as one host can hold, if the group's host is still open."""
@@ -358,9 +366,11 @@ class Planner:
     # --- promises ---
 
     def promise(self, request: Request) -> bool:
-        """Book the earliest start for the request, or an undated one if no start is known. Return whether it got one."""
-        promise = self.soonest(request) or self._undated_promise(request)
-        if promise is None or (request.without_gpus and promise.start > self.soon):
+        """Book the request's earliest turn, unless a reserved slot gives it one as early. Return whether it got either."""
+        promise = self.first_turn(request)
+        if self._take_later_slot(request, promise.start if promise else inf):
+            return True
+        if promise is None:
             return False
         kept_host = self._host_to_keep(request, promise)
         self.book(request, promise)
@@ -369,15 +379,52 @@ class Planner:
             self._calendar_of_class(request, kept_host).book(kept)
         return True
 
+    def first_turn(self, request: Request) -> Promise | None:
+        """Return the earliest turn outside the reservations, or an undated one if no start is known."""
+        promise = self.soonest(request) or self._undated_promise(request)
+        return None if promise is None or (request.without_gpus and promise.start > self.soon) else promise
+
+    def _take_later_slot(self, request: Request, latest: float) -> bool:
+        """Give the request a turn in a slot by this time, if it can have one. That turn ends with the reservation.
+
+        The slot is booked already. Only a server that cannot use the slot's host needs a promise, on its own.
+        """
+        for slot, start in self.slots.later_turns(request, latest):
+            with self.slots.released(request, slot):
+                turn = self._turn_in(request, slot, start)
+            if turn is not None and turn.start <= latest and turn.start < slot.end - self.table.turnover:
+                self.slots.give_turn(slot, self.booking(request, turn.host, turn.start, slot).end)
+                self.slot_turns[request.server] = turn
+                if turn.host != slot.host:
+                    self.book(request, turn, slot)
+                return True
+        return False
+
+    def _turn_in(self, request: Request, slot: Slot, start: float) -> Promise | None:
+        """Return the request's first turn in the slot from ``start`` on. The slot may follow it to another host."""
+        hosts = self.hosts(request)
+        if slot.host in hosts:
+            fits = self.calendar(request, slot.host).fits(self.booking(request, slot.host, start, slot))
+            return Promise(start, slot.host) if fits else None
+        turns = []
+        for host in hosts:
+            calendar = self.calendar(request, host)
+            for time in calendar.openings(request.shape.demands[host], start, slot.end):
+                whole = self.table.whole_place(slot, host, time)
+                if whole and calendar.fits(whole) and calendar.fits(self.booking(request, host, time, slot)):
+                    turns.append(Promise(time, host))
+                    break
+        return min(turns, default=None)
+
     def _host_to_keep(self, request: Request, promise: Promise) -> str | None:
         """Return the host on which a protected request goes on collecting devices, although it has a date.
 
         A long stated duration may give it that date. A member could otherwise state a year, and everybody could then
         take the devices that become free during that year.
         """
-        if request.protected is None or not self._far < promise.start < UNDATED:
+        if request.protected is None or not self.far < promise.start < UNDATED:
             return None
-        if not self.calendar(request, promise.host).has_stated_end(self._far):
+        if not self.calendar(request, promise.host).has_stated_end(self.far):
             return None
         hosts = [host for host in self.hosts(request) if self._fits_at_last(request, Promise(UNDATED, host))]
         return min(hosts, key=lambda host: self._shortfall(request, host), default=promise.host)
@@ -473,7 +520,7 @@ class Planner:
 
     def _shortfall(self, request: Request, host: str) -> tuple[int, bool, float, str]:
         """Rank a host by what the request would lack there, once the ends that it can count on have passed."""
-        calendar, demand = self.calendar(request, host).without_stated_ends(self._far), request.shape.demands[host]
+        calendar, demand = self.calendar(request, host).without_stated_ends(self.far), request.shape.demands[host]
         missing_devices = max(-calendar.devices_left(demand, UNDATED), 0)
         return missing_devices, request.moves_to(host), calendar.missing_share(demand), host
 

@@ -18,7 +18,6 @@ from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Admission, Cause, Plan, Wait
 from jetbridge.queueing.durations import delays_undated, longest_that_starts
 from jetbridge.queueing.entries import UNDATED
-from jetbridge.queueing.idle import after_warnings
 from jetbridge.queueing.planner import Obstacles, Planner
 from jetbridge.queueing.protection import overtaken_requests
 from jetbridge.queueing.slots import usable_from
@@ -52,17 +51,20 @@ def _next_review(planner: Planner) -> datetime | None:
     return table.time(min(future)) if future else None
 
 
-def forecast(state: State) -> dict[str, Wait]:
-    """Return each waiting request's position, why it waits and its expected start, in the order of the queue."""
-    waits = list_waits(state)
-    if not state.idle:
-        return waits
-    # Nothing is promised on an idle server's devices. A second plan finds who gains if the server stays idle.
-    for server, if_idle in list_waits(after_warnings(state)).items():
-        wait = waits[server]
-        if if_idle.expected is not None and (wait.expected is None or if_idle.expected < wait.expected):
-            waits[server] = if_idle._replace(position=wait.position, cause=Cause.IDLE)
-    return waits
+def forecast(state: State, only: str | None = None) -> dict[str, Wait]:
+    """Return why each waiting request waits and when it starts if nobody acts, in the order of the starts.
+
+    Those without a known start follow in the policy's order. With ``only``, return just that server's wait.
+    """
+    return list_waits(state, only)
+
+
+def served_within(state: State, seconds: float) -> set[str]:
+    """Return the waiting requests that the plan starts, or promises a turn within this time."""
+    planner = Planner(state)
+    planner.run(state.waiting)
+    turns = planner.promises | planner.slot_turns
+    return {*planner.starts, *(server for server, turn in turns.items() if turn.start <= seconds)}
 
 
 def with_promises(state: State) -> Planner:

@@ -16,6 +16,7 @@ class OpenSlots:
     def __init__(self, table: Timetable) -> None:
         self._table = table
         self._open = list(table.all_slots())
+        self._next_turns: dict[Slot, float] = {}
         self._made_for: dict[str, list[Slot]] = {}  # by server
         for slot in self._open:
             if slot.reservation.server is not None:
@@ -34,19 +35,23 @@ class OpenSlots:
             is_elsewhere = wanted_host not in (None, slot.host)
             return slot.start, slot.missing, is_shared, slot.heir is not None, is_elsewhere
 
-        return sorted((slot for slot in self._open if _may_use(request, slot)), key=preference)
+        return sorted((slot for slot in self._open if may_use(request, slot)), key=preference)
 
     def take(self, slot: Slot) -> None:
         self._open.remove(slot)
 
-    def take_later(self, request: Request, before: float) -> Slot | None:
-        """Give the request a future slot if one starts sooner than ``before``."""
-        for slot in self.usable_by(request):
-            starts_in_time = slot.start < min(before, slot.end - self._table.turnover)
-            if starts_in_time and not slot.missing and request.host in (None, slot.host):
-                self.take(slot)
-                return slot
-        return None
+    def later_turns(self, request: Request, latest: float) -> list[tuple[Slot, float]]:
+        """Return the slots that the request could have by this time, each with its next turn, soonest first."""
+        usable = [slot for slot in self._table.all_slots() if may_use(request, slot) and not slot.missing]
+        if any(is_in(request, slot) for slot in usable):
+            return []
+        turns = [(slot, self._next_turns.get(slot, slot.start)) for slot in usable]
+        in_time = [(slot, start) for slot, start in turns if start <= latest and start < slot.end]
+        return sorted(in_time, key=lambda turn: (turn[1], turn[0].reservation.server is None))
+
+    def give_turn(self, slot: Slot, until: float) -> None:
+        """Record that a waiting request will use the slot until this time."""
+        self._next_turns[slot] = until
 
     def has_own(self, request: Request) -> bool:
         """Return whether a reservation was made for this very server."""
@@ -67,7 +72,8 @@ class OpenSlots:
 
         Slots that have no host are removed too, because they must not block one that has a host.
         """
-        unbooked = [each for each in self._open if each is slot or each.missing or each.heir == request.server]
+        unbooked = [each for each in self._open if each is not slot and (each.missing or each.heir == request.server)]
+        unbooked.append(slot)
         for each in unbooked:
             self._table.unbook(each)
         yield
@@ -84,7 +90,7 @@ def usable_from(request: Request, slot: Slot) -> float:
     return 0 if is_in(request, slot) else slot.start
 
 
-def _may_use(request: Request, slot: Slot) -> bool:
+def may_use(request: Request, slot: Slot) -> bool:
     reservation = slot.reservation
     if request.preemptible or request.flavor is None or reservation.project != request.project:
         return False

@@ -8,6 +8,9 @@ from datetime import datetime
 from math import inf
 from typing import NamedTuple, Protocol
 
+REVIEW_SECONDS = 10
+"""The scheduler runs the policy after each change, and otherwise this often."""
+
 Person = tuple[str, str]
 """A project and a user in it. Someone who works in two projects has a share in each."""
 
@@ -54,6 +57,9 @@ class Occupancy(Protocol):
 
     def place(self, arrival: Arrival) -> tuple[Occupancy, str] | str:
         """Return the host with this server and the server's name there, or the reason for a refusal."""
+
+    def claimed(self, arrival: Arrival, name: str) -> tuple[Occupancy, Mapping[str, int]] | None:
+        """Return the host with this server under the name, and the number of its devices by pool. None: it is refused."""
 
     def without(self, released: frozenset[str], gone: frozenset[str]) -> Occupancy:
         """Return the host after these servers have been released, and those removed."""
@@ -232,6 +238,7 @@ class Reservation(NamedTuple):
     delay: int = 0
     server: str | None = None
     home: str | None = None
+    user: str = ""  # who made it
 
     @property
     def arrival(self) -> Arrival:
@@ -244,6 +251,7 @@ class Rules(NamedTuple):
     The first ``depth`` requests that cannot start get a promise. So does the first that competes with none of them.
     Overlapping reservations keep one server running for at most ``longest_run`` seconds.
     A stated duration passes an undated promise only if it is at most ``longest_pass`` seconds.
+    Use counts half after ``half_life`` seconds.
     """
 
     grace_seconds: int = 60
@@ -251,6 +259,7 @@ class Rules(NamedTuple):
     depth: int = 8
     longest_run: float = inf
     longest_pass: int = 12 * 3600
+    half_life: float = 7 * 24 * 3600
 
     @property
     def turnover(self) -> int:

@@ -8,87 +8,114 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Sequence
 from dataclasses import replace
-from datetime import datetime
-from math import inf
 
-from jetbridge.queueing.blockers import reservations_in_the_way, unused_places
+from jetbridge.queueing import groups
+from jetbridge.queueing.blockers import reservations_in_the_way, unusable_reservation, unused_places
 from jetbridge.queueing.calendar import Calendar
-from jetbridge.queueing.decisions import Cause, Place, Wait
+from jetbridge.queueing.decisions import Cause, Turn, Wait
 from jetbridge.queueing.durations import Offers
 from jetbridge.queueing.entries import UNDATED
-from jetbridge.queueing.planner import Obstacles, Planner
+from jetbridge.queueing.fair_share import in_order
+from jetbridge.queueing.outlook import MAX_TURNS, Outlook, outlook
+from jetbridge.queueing.planner import Obstacles, Planner, Promise
 from jetbridge.queueing.state import Demand, Host, Request, Shape, State
-
-MAX_FORECAST = 200
-"""Requests behind this position have no expected start."""
 
 _Finding = tuple[Cause, str | None]
 """A cause, and the scheduler's text for ``Cause.UNFIT``."""
 
 
-def list_waits(state: State) -> dict[str, Wait]:
-    """Run the plan, and continue it with a promise for each further request."""
+def list_waits(state: State, only: str | None = None) -> dict[str, Wait]:
+    """Take the causes from the present plan, and the starts from the outlook."""
     offers = Offers()
     planner = Planner(state, offers.note)
     unused = list(unused_places(planner.table))
     ordered = planner.run(state.waiting)
     in_the_way = _servers_in_the_way(planner, ordered)
-    known: dict[Hashable, _Finding] = {}  # equal requests share the work
+    future = outlook(state, only)
+    causes = _Causes(planner, future.last)
     waits = {}
-    for position, request in enumerate(ordered, 1):
-        server = request.server
-        if (start := planner.starts.get(server)) is not None:
-            delay = request.delay_on(start.host)
-            begins = planner.table.time(delay) if delay else state.now
-            waits[server] = Wait(position, Cause.QUEUED, begins, start.host, place=Place(start.host, start.reservation))
+    for position, request in enumerate(_in_order_of_starts(planner, ordered, future), 1):
+        if only not in (None, server := request.server):
             continue
-        is_forecast = position <= MAX_FORECAST
-        if is_forecast and server not in planner.promises and server not in planner.groups.together:
-            planner.promise(request)
-        promise = planner.promises.get(server)
-        expected, place = _expected_start(planner, request)
-
-        if promise and promise.victims:
-            finding: _Finding = Cause.PREEMPTING, None
-        elif server in planner.staying:
-            finding = Cause.STAYING, None
-        elif server in planner.groups.together:
-            finding = Cause.APART, None
-        else:
-            is_unplaceable = is_forecast and promise is None
-            kind = request.shape, request.host, request.preemptible, request.length, is_unplaceable
-            if kind not in known:
-                known[kind] = _find_cause(planner, request, is_unplaceable)
-            finding = known[kind]
-        cause, reason = finding
-        if cause is Cause.KEPT and expected is not None:  # it has a turn elsewhere, so the kept host does not matter
-            cause = Cause.QUEUED
+        turn = future.turns.get(server)
+        expected, place = (turn.start, turn.place) if turn else (None, None)
+        promise = planner.starts.get(server) or planner.promises.get(server) or place
+        host = promise.host if promise else None
+        if server in planner.starts or expected == state.now:
+            waits[server] = Wait(position, Cause.QUEUED, expected, host, place=place)
+            continue
+        cause, reason = causes.of(request, turn, is_examined=position <= MAX_TURNS)
         blockers = in_the_way.get(server, ()), reservations_in_the_way(planner, request, unused)
-        host = promise and promise.host
-        waits[server] = Wait(position, cause, expected, host, reason, *blockers, offers.of(server), place)
+        unusable = unusable_reservation(planner, request, turn)
+        waits[server] = Wait(position, cause, expected, host, reason, *blockers, offers.of(server), place, unusable)
     return waits
 
 
-def _expected_start(planner: Planner, request: Request) -> tuple[datetime, Place] | tuple[None, None]:
-    """Return when and where the server will run by its promise, or in the project's next reserved slot if that is sooner."""
-    promise = planner.promises.get(request.server)
-    start = promise.start + request.delay_on(promise.host) if promise else inf
-    place = Place(promise.host) if promise else None
-    is_soon = promise is not None and promise.start <= planner.soon
-    if not is_soon and (slot := planner.slots.take_later(request, before=start)):
-        start, place = slot.start + request.delay_on(slot.host), Place(slot.host, slot.reservation.id)
-    return (planner.table.time(start), place) if place and start < UNDATED else (None, None)
+def _in_order_of_starts(planner: Planner, ordered: Sequence[Request], future: Outlook) -> list[Request]:
+    """Sort by the expected starts. One without a start stays ahead of those that start only after it has given up."""
+    places = {each.server: place for place, each in enumerate(ordered)}
+    promised = [ordered[places[server]] for server in planner.promises if server not in future.turns]
+    listed: dict[str, Request] = {}
+    for server, turn in future.turns.items():
+        gone = _giving_up(promised, planner.table.seconds(turn.start))
+        listed |= {each.server: each for each in gone if places[each.server] < places[server]}
+        listed[server] = ordered[places[server]]
+    others = [each for each in ordered if each.server not in listed]
+    if future.last.now > planner.state.now:  # the known turns count against their owners
+        others = groups.side_by_side(in_order(future.last, others), planner.groups.together)
+    return [*listed.values(), *others]
 
 
-def _find_cause(planner: Planner, request: Request, is_unplaceable: bool) -> _Finding:
-    # Only a request with a reserved slot has met no obstacles in the pass.
-    obstacles = planner.held_back.get(request.server) or planner.obstacles(request)
-    cause = wait_cause(planner.state, request, obstacles)
-    if cause is not Cause.BUSY:
-        return cause, None
-    if is_unplaceable and (reason := _refusal(planner, request)):
-        return Cause.UNFIT, reason
-    return Cause.CROWDED if _is_crowded_out(planner, request) else Cause.BUSY, None
+def _giving_up(requests: Sequence[Request], seconds: float) -> list[Request]:
+    return [each for each in requests if each.patience <= seconds]
+
+
+class _Causes:
+    """Finds why requests wait in a plan. Equal requests share the work. ``last`` is the state after all known turns."""
+
+    def __init__(self, planner: Planner, last: State) -> None:
+        self._planner, self._last = planner, Planner(last)
+        self._last_turns: dict[Hashable, Promise | None] = {}
+        self._known: dict[Hashable, _Finding] = {}
+
+    def of(self, request: Request, turn: Turn | None, *, is_examined: bool) -> _Finding:
+        planner, server = self._planner, request.server
+        promise = planner.promises.get(server)
+        if promise and promise.victims:
+            return Cause.PREEMPTING, None
+        if turn is not None and turn.after_idle:
+            return Cause.IDLE, None
+        if server in planner.staying:
+            return Cause.STAYING, None
+        if server in planner.groups.together:
+            return Cause.APART, None
+        cause, reason = self._of_kind(request, promise, may_be_unfit=is_examined and not (turn or promise))
+        return (self._kept(server, turn) if cause is Cause.KEPT else cause), reason
+
+    def _kept(self, server: str, turn: Turn | None) -> Cause:
+        """A kept host does not matter to a request that has a turn elsewhere."""
+        obstacles = self._planner.held_back.get(server, {})
+        return Cause.KEPT if turn is None or obstacles.get(turn.place.host) is Cause.KEPT else Cause.QUEUED
+
+    def _of_kind(self, request: Request, promise: Promise | None, *, may_be_unfit: bool) -> _Finding:
+        kind = request.shape, request.host, request.preemptible
+        if (key := (kind, request.length, may_be_unfit)) in self._known:
+            return self._known[key]
+        planner = self._planner
+        # Only a request with a reserved slot has met no obstacles in the pass.
+        obstacles = planner.held_back.get(request.server) or planner.obstacles(request)
+        cause, reason = wait_cause(planner.state, request, obstacles), None
+        if cause is Cause.BUSY and may_be_unfit:
+            if kind not in self._last_turns:
+                self._last_turns[kind] = self._last.first_turn(request)
+            promise = self._last_turns[kind]
+            reason = None if promise else _refusal(self._last, request)
+        if reason:
+            cause = Cause.UNFIT
+        elif cause is Cause.BUSY and _is_crowded_out(planner, request, promise):
+            cause = Cause.CROWDED
+        self._known[key] = cause, reason
+        return cause, reason
 
 
 def wait_cause(state: State, request: Request, obstacles: Obstacles) -> Cause:
@@ -114,9 +141,8 @@ def shortage(state: State, shape: Shape, only: str | None = None) -> Cause | Non
     return Cause.UNAVAILABLE if any(fits_if_empty(repaired(host)) for host in hosts) else Cause.NEVER
 
 
-def _is_crowded_out(planner: Planner, request: Request) -> bool:
+def _is_crowded_out(planner: Planner, request: Request, promise: Promise | None) -> bool:
     """Return whether a host has the request's devices free, but too little memory or too few CPUs."""
-    promise = planner.promises.get(request.server)
     for host in planner.hosts(request):
         calendar, demand = planner.calendar(request, host), request.shape.demands[host]
         lacks_a_node = promise is not None and promise.crowded and promise.host == host

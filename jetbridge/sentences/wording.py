@@ -22,6 +22,10 @@ class Remedy(NamedTuple):
 _UNTIL = "[ until about {until:time}|, and no end is known]"
 _OWN_HOST = "[ on the server's own host{own_host:if}]"
 _KEPT = "[. What becomes free is kept for this server{kept:if}]"
+_UNUSABLE = (
+    "[. Your reservation {reservation} is only for flavor {reserved_flavor}"
+    "|. Your reservation {reservation} is only for another server]"
+)
 _AT = "[ at {at:time}]"
 _STOPPED = "[paused the{paused:if}|released the stopped{released:if}|stopped the]"
 _STARTS_NOW = "It can start now if you need it for at most {duration}."
@@ -31,19 +35,26 @@ _SHORTAGES = {
     "busy.gpu": Words(
         "[Fewer than {count} of the {gpu} are free|Every {gpu}{several:if} is in use|The {gpu} is in use"
         "|What the server needs is in use]"
-        f"{_OWN_HOST}{_UNTIL}{_KEPT}",
+        f"{_OWN_HOST}{_UNTIL}{_KEPT}{_UNUSABLE}",
         "retry",
     ),
     "busy.host": Words(
         f"[The {{gpu}} is free, but the memory, CPUs or disk space of its host are in use"
-        f"|The memory, CPUs or disk space that the server needs are in use]{_UNTIL}{_KEPT}",
+        f"|The memory, CPUs or disk space that the server needs are in use]{_UNTIL}{_KEPT}{_UNUSABLE}",
         "retry",
     ),
-    "busy.reserved": Words(f"[The {{gpu}} is|The free memory and CPUs are] reserved{_UNTIL}", "retry"),
-    "busy.queue": Words(f"Other requests in the queue come first[ for the {{gpu}}]{_UNTIL}", "retry"),
+    "busy.reserved": Words(f"[The {{gpu}} is|The free memory and CPUs are] reserved{_UNTIL}{_UNUSABLE}", "retry"),
+    "busy.own_reservation": Words(
+        "It starts [in{begun:if}|with] your reservation at {until:time}, and runs until {ends:time}", "retry"
+    ),
+    "busy.queue": Words(
+        "[What is free is kept for another request{is_next:if}|Other requests in the queue come first for the {gpu}"
+        f"|Other requests in the queue come first]{_UNTIL}{_UNUSABLE}",
+        "retry",
+    ),
     "busy.kept": Words(
-        "What the server needs is kept free for a request ahead in the queue, which waits for a server without a time"
-        " limit. No end is known",
+        "What the server needs is kept free for [another request{is_next:if}|a request ahead in the queue], which waits"
+        " for a server without a time limit. [This server's turn comes at about {until:time}|No end is known]",
         "retry",
     ),
     "busy.hand_over": Words("Another server is handing over[ the {gpu}][ until about {until:time}]", "retry"),

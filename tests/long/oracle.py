@@ -90,7 +90,7 @@ class Oracle:
         if not self._facts.queue or (uuid := self._facts.queue[0]["server_id"]) not in self._facts.waiting:
             return False
         request = self._waiting(uuid)
-        if request.flavor.preemptible or request.without_gpus or request.group:
+        if request.flavor.preemptible or request.without_gpus or request.group or self._maybe_ahead(uuid):
             return False
         for host in (each for each in self._hosts if each.name == holder.host):
             returned = [each for each in host.parts if each.owner == holder.uuid and each.resource in _RETURNED]
@@ -197,15 +197,29 @@ class Oracle:
         may_pass = is_short or (hours and uuid in facts.waiting)
         if not facts.waiting.keys() - {uuid}:
             return
-        for entry in facts.queue:
-            if entry["server_id"] == uuid:
-                return
-            if entry["server_id"] in facts.waiting:
-                other = self._waiting(entry["server_id"])
-                if other.flavor.preemptible > request.flavor.preemptible or not self._could_ever_start(other, host):
-                    continue
-                if not (may_pass and self._not_before(other, host) > until + HAND_OVER):
-                    yield other.demand(host)
+        for other in map(self._waiting, self._maybe_ahead(uuid)):
+            if other.flavor.preemptible > request.flavor.preemptible or not self._could_ever_start(other, host):
+                continue
+            if not (may_pass and self._not_before(other, host) > until + HAND_OVER):
+                yield other.demand(host)
+
+    def _maybe_ahead(self, uuid: str | None) -> list[str]:
+        """Return the waiting servers that the policy may serve before this one.
+
+        The queue is listed by expected starts, so a request that needs something else may be ahead and yet start later.
+        """
+        facts = self._facts
+        listed = [each["server_id"] for each in facts.queue if each["server_id"] in facts.waiting]
+        if uuid not in listed:
+            return listed
+        earlier, later = listed[: listed.index(uuid)], listed[listed.index(uuid) + 1 :]
+        if not any(each["expected_start"] for each in facts.queue):
+            return earlier
+
+        def needs(server: str) -> Request:
+            return replace(self._waiting(server), server=None)
+
+        return earlier + [each for each in later if needs(each) != needs(uuid)]
 
     def _fills_place(self, uuid: str, reservation: dict, host: Host) -> bool:
         """Return whether the server holds exactly one place on the host, for as long as the reservation lasts."""

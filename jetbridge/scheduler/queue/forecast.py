@@ -31,7 +31,7 @@ REASONS = {
 
 
 def queue_positions(view: QueueView) -> list[replies.QueuePlace]:
-    """Return the requests that cannot start now, in the order of the queue."""
+    """Return the requests that cannot start now, in the order of their starts."""
     requests = {each.server: each for each in view.state.waiting}
     shortages = Shortages(view)
     unusable = cache(lambda shape: _why_free_devices_are_unusable(view, view.kinds[shape]))
@@ -39,17 +39,20 @@ def queue_positions(view: QueueView) -> list[replies.QueuePlace]:
     def reason(server: str, wait: Wait) -> str:
         if failure_beside_free_devices(view, requests[server], wait):
             return "it cannot use the free devices: it has already failed on their host"
+        if wait.place and wait.place.reservation and wait.cause is not Cause.PREEMPTING:
+            return "it starts in its reservation"
         if wait.cause is Cause.BUSY and (cause := unusable(view.entries[server].shape)):
             return f"it cannot use the free devices: {cause}"
         return reason_of(view, server, wait)
 
     def place(server: str, wait: Wait) -> replies.QueuePlace:
+        host = wait.place.host if wait.place else wait.host
         found: replies.QueuePlace = {
             "server": server,
             "reason": reason(server, wait),
             "expected_start": wait.expected.isoformat() if wait.expected else None,
             "turn": _turn(requests[server], wait),
-            "moves": wait.host is not None and requests[server].moves_to(wait.host),
+            "moves": host is not None and requests[server].moves_to(host),
             "shortage": shortages.of(view.kinds[view.entries[server].shape], requests[server], wait),
         }
         if wait.in_the_way and wait.host is not None:
@@ -60,8 +63,7 @@ def queue_positions(view: QueueView) -> list[replies.QueuePlace]:
             found["unused_reservations"] = list(wait.unused)
         return found
 
-    waits = sorted(policy.forecast(view.state).items(), key=lambda item: item[1].position)
-    return [place(server, wait) for server, wait in waits]
+    return [place(server, wait) for server, wait in policy.forecast(view.state).items()]
 
 
 def _turn(request: Request, wait: Wait) -> replies.ExpectedTurn | None:

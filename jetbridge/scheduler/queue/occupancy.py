@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
@@ -98,6 +98,17 @@ class HostOccupancy:
             answer = self._remember(key, placed)
         assert not isinstance(answer, HostOccupancy)
         return answer
+
+    def claimed(self, arrival: Arrival, name: str) -> tuple[HostOccupancy, Mapping[str, int]] | None:
+        if isinstance(placed := self.place(arrival), str):
+            return None
+        after, given_name = placed
+        if (named := self._hardware.answers.get(key := (after, name))) is None:
+            tenants = dict(after._tenants)
+            tenants[name] = tenants.pop(given_name)
+            named = self._remember(key, HostOccupancy(self._hardware, after.state, tenants, after._placed))
+        assert isinstance(named, HostOccupancy)
+        return named, named._tenants[name].devices
 
     def _replace(self, candidate: Candidate, own: str) -> tuple[HostOccupancy, str] | str:
         """Place a server in place of its own tenant. It keeps its drives, so the free ones are hidden meanwhile."""
@@ -214,7 +225,7 @@ class HostOccupancy:
 
     def _with_devices(self, state: HostState, freed: set[str], tenants: Mapping[str, Tenant]) -> HostState:
         """Count the devices again on the cards that have lost a user. A card in one use offers nothing to the others."""
-        hardware, held = self._hardware, sum((each.devices for each in tenants.values()), Counter[str]())
+        hardware, held = self._hardware, _held_by(tenants.values())
         free: dict[str, int] = {}
         for card in {pool.card for pool in hardware.pools if pool.name in freed}:
             pools = [pool for pool in hardware.pools if pool.card == card]
@@ -234,6 +245,14 @@ class HostOccupancy:
                 for name, each in zip(hardware.cards, state.inventories, strict=True)
             ),
         )
+
+
+def _held_by(tenants: Iterable[Tenant]) -> Counter[str]:
+    held = Counter[str]()
+    for tenant in tenants:
+        if tenant.devices:  # most released ones have none
+            held.update(tenant.devices)
+    return held
 
 
 def _refusal(state: HostState, candidate: Candidate) -> Reason | None:

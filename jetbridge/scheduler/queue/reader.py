@@ -60,6 +60,7 @@ class StateReader:
             settings.queue_cleaning_seconds,
             longest_run=longest_run,
             longest_pass=settings.queue_max_passing_hours * 3600,
+            half_life=settings.queue_usage_half_life_hours * 3600,
         )
         self._lock = threading.Lock()  # guards the fields below
         self._shapes = shapes
@@ -344,10 +345,8 @@ def _policy_reservations(
 
 def to_policy(reservation: StoredReservation, kind: RequestKind) -> Reservation:
     each = reservation
-    period = each.start, each.stop
-    return Reservation(
-        each.id, each.project, each.flavor, kind.shape, *period, each.hosts, each.delay, each.server, kind.spec.home
-    )
+    places = each.id, each.project, each.flavor, kind.shape, each.start, each.stop, each.hosts
+    return Reservation(*places, delay=each.delay, server=each.server, home=kind.spec.home, user=each.user)
 
 
 def _unplaced_members(conn: Connection, spec: RequestSpec) -> frozenset[str]:

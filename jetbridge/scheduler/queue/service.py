@@ -26,6 +26,7 @@ from jetbridge.model.time_limit import format_duration
 from jetbridge.model.timeouts import pinning_seconds
 from jetbridge.queueing import policy
 from jetbridge.queueing.idle import idle_victims
+from jetbridge.queueing.state import REVIEW_SECONDS
 from jetbridge.rpc.bus import Bus
 from jetbridge.scheduler.allocation import SOURCE
 from jetbridge.scheduler.fleet import Fleet
@@ -40,7 +41,7 @@ logger = logging.getLogger(__name__)
 POLL_SECONDS = 0.2
 """While requests wait, the hosts' generations are read this often. Agents need not know about the queue."""
 
-REVIEW_INTERVAL = timedelta(seconds=10)
+REVIEW_INTERVAL = timedelta(seconds=REVIEW_SECONDS)
 """The longest time between two passes, for changes that no generation shows, such as an extended time limit."""
 
 GRANT_RETRY_PERIOD = timedelta(seconds=15)
@@ -172,9 +173,9 @@ def _stranded(view: QueueView) -> list[Entry]:
     arrived = [each for each in state.waiting if entries[each.server].moving and entries[each.server].parked]
     if not arrived:
         return []
-    waits = policy.forecast(replace(state, waiting=arrived, idle={}))  # they come before all other requests
-    latest = state.now + timedelta(seconds=state.rules.turnover) + HAND_OVER_MARGIN
-    return [entries[server] for server, wait in waits.items() if wait.expected is None or wait.expected > latest]
+    seconds = state.rules.turnover + HAND_OVER_MARGIN.total_seconds()
+    served = policy.served_within(replace(state, waiting=arrived), seconds)  # they come before all other requests
+    return [entries[each.server] for each in arrived if each.server not in served]
 
 
 def _awaits_placement(view: QueueView, host: str) -> bool:

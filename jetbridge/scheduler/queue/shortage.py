@@ -10,13 +10,16 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import replace
+from datetime import timedelta
 from functools import cached_property
+from math import inf
 
 from jetbridge.db import request_specs
 from jetbridge.model import small_size
 from jetbridge.model.context import RequestContext
 from jetbridge.model.host_search import HostFailure
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.reservation import Reservation
 from jetbridge.model.time_limit import format_duration
 from jetbridge.queueing import policy
 from jetbridge.queueing.decisions import Cause, Wait
@@ -78,7 +81,7 @@ def find_shortages(reader: StateReader, context: RequestContext, payload: payloa
         request = view.servers.asked(kind, spec)
         request = request._replace(user=owners.get(request.server, context.user))
         others = [each for each in view.state.waiting if each.server != request.server]
-        wait = policy.forecast(replace(view.state, waiting=[*others, request]))[request.server]
+        wait = policy.forecast(replace(view.state, waiting=[*others, request]), request.server)[request.server]
         shortage = shortages.of(kind, request, wait._replace(in_the_way=()))  # nothing is kept for it yet
         if shortage is None and others and policy.admit(view.state, request).cause in (Cause.QUEUED, Cause.KEPT):
             # It would start if it joined the queue. A request that does not comes after all that wait.
@@ -103,6 +106,7 @@ class Shortages:
 
     def __init__(self, view: QueueView) -> None:
         self._view = view
+        self._reservations: dict[str | None, Reservation] = {each.id: each for each in view.reservations}
         self._known: dict[Hashable, _Finding] = {}
 
     @cached_property
@@ -120,6 +124,8 @@ class Shortages:
         if failure := failure_beside_free_devices(self._view, request, wait):
             said = Sentence.of("busy.failed_host", retry=failure.retry_at, full_disk=failure.had_full_disk)
             return {"code": said.code, "fields": dict(said.fields), "need": 0}
+        if cause is not Cause.PREEMPTING and (in_reservation := self._in_reservation(request, wait)):
+            return {"code": in_reservation.code, "fields": dict(in_reservation.fields), "need": 0}
         key = request.shape, request.host, request.preemptible, cause
         if key not in self._known:
             self._known[key] = self._find(kind, request, cause)
@@ -127,7 +133,27 @@ class Shortages:
         sentence = sentence.with_fields(
             until=wait.expected, own_host=self._is_confined(kind.spec), kept=bool(wait.in_the_way)
         )
+        sentence = self._with_rivals(sentence, request, wait)
         return {"code": sentence.code, "fields": dict(sentence.fields), "need": need}
+
+    def _with_rivals(self, sentence: Sentence, request: Request, wait: Wait) -> Sentence:
+        """Say that no request is listed before this one, and name its project's reservation that it cannot use."""
+        sentence = sentence.with_fields(is_next=wait.position == 1 and wait.cause in (Cause.QUEUED, Cause.KEPT))
+        if (unusable := self._reservations.get(wait.unusable)) is None:
+            return sentence
+        flavor = unusable.spec.flavor.name if unusable.flavor != request.flavor else None
+        return sentence.with_fields(reservation=unusable.name or unusable.id, reserved_flavor=flavor)
+
+    def _in_reservation(self, request: Request, wait: Wait) -> Sentence | None:
+        """Say when the request's turn in a reservation begins and ends, if it is expected to have one."""
+        last = self._reservations.get(wait.place.reservation) if wait.place else None
+        if last is None or wait.expected is None:
+            return None
+        ends = last.stop if request.length == inf else min(last.stop, wait.expected + timedelta(seconds=request.length))
+        own = (each for each in self._view.reservations if (each.project, each.flavor) == (last.project, last.flavor))
+        hand_over = timedelta(seconds=self._view.state.rules.turnover + 1)
+        at_start = any(each.start <= wait.expected <= each.start + hand_over for each in own)
+        return Sentence.of("busy.own_reservation", until=wait.expected, ends=ends, begun=not at_start)
 
     def _find(self, kind: RequestKind, request: Request, cause: Cause) -> _Finding:
         if cause is Cause.NEVER:

@@ -56,7 +56,7 @@ def test_the_project_that_used_less_goes_first_and_then_the_older_request():
 def test_a_small_request_passes_a_large_one_only_if_it_ends_in_time(hours, passes):
     given = state([holder("x", "g0", 4)], [request("large", TWO_GPUS, 1, age=1), request("small", ONE_GPU, hours)])
     assert started(given) == ["small"] * passes
-    assert forecast(given)["large"][:3] == (1, Cause.BUSY, at(4) + TURNOVER)
+    assert forecast(given)["large"][:3] == (1 + passes, Cause.BUSY, at(4) + TURNOVER)
     if not passes:
         assert forecast(given)["small"][:3] == (2, Cause.QUEUED, at(5) + 2 * TURNOVER)
 
