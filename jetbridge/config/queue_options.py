@@ -27,7 +27,7 @@ class QueueOptions:
     queue_usage_half_life_hours: int = integer(
         "[queue]usage_half_life_hours",
         168,
-        "Hours after which the device-hours of a project or a person count half for their place in the queue.",
+        "Hours after which the GPU-hours of a project or a person count half for their place in the queue.",
         maximum=8760,
     )
     queue_max_wait_hours: int = integer(

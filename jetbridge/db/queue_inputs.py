@@ -47,11 +47,12 @@ _TIMERS_CHECKSUM = _TIMERS.with_only_columns(
 )
 _PREEMPTIBLE = sa.select(flavor_extra_specs.c.key).where(flavor_extra_specs.c.key == PREEMPTIBLE_KEY).limit(1)
 _u = unused_reservations.c
+_ONE_DEVICE = sa.literal_column("1", sa.Integer)
 _USES = (
-    sa.select(_h.project_id, _h.user_id, sa.literal_column("1", sa.Integer), _h.started_at, _h.ended_at).where(
-        _h.category.not_in((Category.PORT.value, Category.COMPANION.value))
+    sa.select(_h.project_id, _h.user_id, _h.category, _ONE_DEVICE, _h.started_at, _h.ended_at).where(
+        _h.category != Category.COMPANION.value
     ),
-    sa.select(_u.project_id, _u.user_id, _u.devices, _u.started_at, _u.ended_at),
+    sa.select(_u.project_id, _u.user_id, _u.category, _u.counted_devices, _u.started_at, _u.ended_at),
 )
 _USED_SINCE = sa.union_all(
     *(use.where(use.selected_columns.ended_at >= sa.bindparam("start")) for use in _USES),
@@ -98,9 +99,9 @@ def any_preemptible_flavor(conn: Connection) -> bool:
 
 
 def used_between(conn: Connection, start: datetime, end: datetime) -> Sequence[Any]:
-    """Return the project, user, number of devices, start and end of the uses that ended in this period.
+    """Return the project, user, category, number of devices, start and end of the uses that ended in this period.
 
-    A use is a holding, or an unused period of a reservation. NICs do not count.
+    A use is a holding, or an unused period of a reservation.
     """
     ended = (use.where(use.selected_columns.ended_at >= start, use.selected_columns.ended_at < end) for use in _USES)
     return conn.execute(sa.union_all(*ended)).all()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from enum import StrEnum
 
 from jetbridge.model.gpu_state import is_gpu
@@ -30,6 +31,11 @@ _ACCELERATOR_CLASSES = {
     "CUSTOM_SSD": Category.DRIVE,
     "CUSTOM_NIC": Category.PORT,
 }
+
+
+def leading(categories: Collection[Category]) -> Category:
+    """Return the category by whose hours a request for these waits. One without devices waits by GPU-hours."""
+    return next((category for category in COUNTED if category in categories), Category.GPU)
 
 
 def of_function(vendor_id: str, pci_class: str, wiring: Wiring | None) -> Category:

@@ -13,7 +13,7 @@ from functools import cache
 from itertools import chain, count, takewhile
 
 from jetbridge.queueing.fair_share import in_order
-from jetbridge.queueing.state import Person, Request, Shape, State
+from jetbridge.queueing.state import Account, Payer, Request, Shape, State
 
 HEAD_LENGTHS = (2, 12, 60)
 """The order is computed for so many requests at first, and for the whole queue only if a pass reads further."""
@@ -29,10 +29,10 @@ class Backlog:
         self._named = {*(each.server for each in state.holders), *(each.server for each in state.reservations)}
         self._numbers: dict[str, int] = {}  # by server: its rank among requests of the same time
         self._counter = count()
-        self._by_owner: dict[Person, dict[str, Request]] = {}
+        self._by_owner: dict[Payer, dict[str, Request]] = {}
         self._by_kind: dict[Hashable, dict[str, Request]] = {}
-        self._heads: dict[Person, dict[int, list[Request]]] = {}
-        self._leading: dict[int, set[str]] = {}  # the projects of the last result of ``first``, by its length
+        self._heads: dict[Payer, dict[int, list[Request]]] = {}
+        self._leading: dict[int, set[Account]] = {}  # the accounts of the last result of ``first``, by its length
         self._shortest: dict[Hashable, Request] = {}
         self._protected: dict[str, Request] = {}
         self._pool_numbers: dict[Hashable, int] = {}
@@ -48,8 +48,8 @@ class Backlog:
         else:
             self._numbers[server] = next(self._counter)
         self.requests[server] = request
-        self._by_owner.setdefault(request.owner, {})[server] = request
-        self._heads.pop(request.owner, None)
+        self._by_owner.setdefault(request.payer, {})[server] = request
+        self._heads.pop(request.payer, None)
         kind = self._kind(request)
         self._by_kind.setdefault(kind, {})[server] = request
         self._shortest.pop(kind, None)
@@ -60,10 +60,10 @@ class Backlog:
         request = self.requests.pop(server)
         self._leave_kind(request)
         self._protected.pop(server, None)
-        self._heads.pop(request.owner, None)
-        del self._by_owner[request.owner][server]
-        if not self._by_owner[request.owner]:
-            del self._by_owner[request.owner]
+        self._heads.pop(request.payer, None)
+        del self._by_owner[request.payer][server]
+        if not self._by_owner[request.payer]:
+            del self._by_owner[request.payer]
         return request
 
     def _leave_kind(self, request: Request) -> None:
@@ -104,27 +104,27 @@ class Backlog:
         while True:
             heads = (self._oldest(owner, length if owner[0] in leading else 1) for owner in self._by_owner)
             first = self._in_order(state, chain.from_iterable(heads))[:length]
-            projects = {each.project for each in first}
-            if projects <= leading:
-                self._leading[length] = projects
+            accounts = {each.account for each in first}
+            if accounts <= leading:
+                self._leading[length] = accounts
                 return first
-            leading = leading | self._enough_projects(first, length, leading)
+            leading = leading | self._enough_accounts(first, length, leading)
 
-    def _enough_projects(self, first: list[Request], length: int, leading: set[str]) -> set[str]:
+    def _enough_accounts(self, first: list[Request], length: int, leading: set[Account]) -> set[Account]:
         """Return the first projects that could fill this many places, and at least one that is not yet leading."""
-        sizes, projects = Counter[str](), set[str]()
-        for (project, _), requests in self._by_owner.items():
-            sizes[project] += len(requests)
+        sizes, accounts = Counter[Account](), set[Account]()
+        for (account, _), requests in self._by_owner.items():
+            sizes[account] += len(requests)
         for request in first:
-            projects.add(request.project)
-            if not projects <= leading and sum(sizes[project] for project in projects) >= length:
+            accounts.add(request.account)
+            if not accounts <= leading and sum(sizes[account] for account in accounts) >= length:
                 break
-        return projects
+        return accounts
 
     def up_to(self, state: State, submitted: datetime) -> list[Request]:
         """Return at least the requests that are not newer than this time, in the order of the queue."""
-        projects = {project for project, _ in self._by_owner}
-        have_tie = len({state.usage.get(project, 0) for project in projects}) < len(projects)
+        accounts = {account for account, _ in self._by_owner}
+        have_tie = len({state.usage.get(account, 0) for account in accounts}) < len(accounts)
         if have_tie:  # the places of these projects alternate, so their newer requests count too
             return self.first(state, len(self.requests))
         older = takewhile(lambda each: each.submitted <= submitted, self.requests.values())
@@ -135,7 +135,7 @@ class Backlog:
         self.sorted_requests += len(chosen)
         return in_order(state, (chosen[server] for server in sorted(chosen, key=self._numbers.__getitem__)))
 
-    def _oldest(self, owner: Person, length: int) -> list[Request]:
+    def _oldest(self, owner: Payer, length: int) -> list[Request]:
         heads = self._heads.setdefault(owner, {})
         if length not in heads:
             heads[length] = self._head(self._by_owner[owner].values(), length)

@@ -5,10 +5,12 @@ This decides nothing. The package's docstring defines the terms.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Hashable, Iterator, Sequence
 from math import inf
 from typing import NamedTuple
 
+from jetbridge.model.device_category import Category
 from jetbridge.queueing.decisions import Cause, Turn
 from jetbridge.queueing.planner import Planner
 from jetbridge.queueing.slots import may_use
@@ -17,12 +19,17 @@ from jetbridge.queueing.timetable import Slot, Timetable
 
 
 class UnusedPlace(NamedTuple):
-    """A slot of ``demand``, of which no server of the reservation has this many ``devices``."""
+    """A slot of ``demand``, of which no server of the reservation has this many ``devices``.
+
+    ``counted_devices`` are those among them that are of ``category``.
+    """
 
     reservation: str
     host: str
     demand: Demand
     devices: int
+    category: Category
+    counted_devices: int
 
 
 def unused_places(table: Timetable) -> Iterator[UnusedPlace]:
@@ -33,9 +40,12 @@ def unused_places(table: Timetable) -> Iterator[UnusedPlace]:
         is_ready = table.seconds(reservation.start) + reservation.delay <= 0
         if demand is None or not is_ready or slot.missing or slot.apart or slot.early_user:
             continue
-        devices = demand.devices - (slot.holder.demand.devices if slot.holder else 0)
-        if devices > 0:
-            yield UnusedPlace(reservation.id, slot.host, demand, devices)
+        if slot.host not in table.hosts:
+            continue
+        host, category = table.hosts[slot.host], reservation.shape.category
+        unused = Counter(host.counted(demand)) - Counter(host.counted(slot.holder.demand) if slot.holder else ())
+        if unused:
+            yield UnusedPlace(reservation.id, slot.host, demand, unused.total(), category, unused[category])
 
 
 def reservations_in_the_way(planner: Planner, request: Request, unused: Sequence[UnusedPlace]) -> tuple[str, ...]:

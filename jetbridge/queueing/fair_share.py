@@ -10,7 +10,8 @@ from functools import lru_cache
 from math import inf
 from typing import NamedTuple, TypeVar
 
-from jetbridge.queueing.state import Demand, Person, Request, Shape, State
+from jetbridge.model.device_category import Category
+from jetbridge.queueing.state import Account, Payer, Person, Request, Shape, State, account_of
 
 ASSUMED_SECONDS = 3600
 """A server without a time limit is expected to hold its devices this much longer."""
@@ -39,19 +40,21 @@ class GrowingUsage:
 
     def __init__(self, state: State) -> None:
         self._half_life = timedelta(seconds=state.rules.half_life)
-        self._projects = {project: _Meter(hours, state.now) for project, hours in state.usage.items()}
+        self._accounts = {account: _Meter(hours, state.now) for account, hours in state.usage.items()}
         self._people = {person: _Meter(hours, state.now) for person, hours in state.personal_usage.items()}
 
-    def change(self, time: datetime, person: Person, demand: Demand, servers: int) -> None:
-        """Record that the person has this many more servers of the demand from ``time`` on."""
-        if devices := servers * demand.devices:
-            self._projects[person[0]] = self._changed(self._projects.get(person[0]), time, devices)
-            self._people[person] = self._changed(self._people.get(person), time, devices)
+    def change(self, time: datetime, person: Person, category: Category, devices: int) -> None:
+        """Record that the person has this many more devices from ``time`` on."""
+        if devices:
+            project, user = person
+            account = account_of(project, category)
+            self._accounts[account] = self._changed(self._accounts.get(account), time, devices)
+            self._people[account, user] = self._changed(self._people.get((account, user)), time, devices)
 
-    def at(self, time: datetime) -> tuple[dict[str, float], dict[Person, float]]:
+    def at(self, time: datetime) -> tuple[dict[Account, float], dict[Payer, float]]:
         """Return ``State.usage`` and ``State.personal_usage`` for a time after the last change."""
-        projects = {project: self._hours(meter, time) for project, meter in self._projects.items()}
-        return projects, {person: self._hours(meter, time) for person, meter in self._people.items()}
+        accounts = {account: self._hours(meter, time) for account, meter in self._accounts.items()}
+        return accounts, {payer: self._hours(meter, time) for payer, meter in self._people.items()}
 
     def _changed(self, meter: _Meter | None, time: datetime, devices: int) -> _Meter:
         meter = meter or _Meter(0, time)
@@ -67,15 +70,16 @@ class GrowingUsage:
 def in_order(state: State, requests: Iterable[Request]) -> list[Request]:
     """Sort requests: preemptible ones last, protected ones first, then by the project's usage, then oldest first.
 
-    That gives each project its places. They go to its people by their own usage.
+    That gives each project its places. They go to its people by their own usage. Each category of device has its
+    own usage.
     """
     usage, never = state.usage, datetime.max.replace(tzinfo=state.now.tzinfo)
     ordered = sorted(
         requests,
-        key=lambda each: (each.preemptible, each.protected or never, usage.get(each.project, 0), each.submitted),
+        key=lambda each: (each.preemptible, each.protected or never, usage.get(each.account, 0), each.submitted),
     )
-    people = {each.owner for each in ordered}
-    if len(people) == len({project for project, _ in people}):  # no two colleagues wait
+    people = {each.payer for each in ordered}
+    if len(people) == len({account for account, _ in people}):  # no two colleagues wait
         return ordered
     hours = _usage_at_turn(state, ordered)
     lines: dict[Hashable, list[Request]] = defaultdict(list)
@@ -87,7 +91,7 @@ def in_order(state: State, requests: Iterable[Request]) -> list[Request]:
 
 def _line(request: Request) -> Hashable:
     """Return a key that is equal for the requests that may exchange their places."""
-    return request.project, request.preemptible, request.protected
+    return request.account, request.preemptible, request.protected
 
 
 def _usage_at_turn(state: State, ordered: Sequence[Request]) -> dict[str, float]:
@@ -98,11 +102,11 @@ def _usage_at_turn(state: State, ordered: Sequence[Request]) -> dict[str, float]
     """
     available = _shared(frozenset(host.name for host in state.hosts if host.available))
     used = _usage_after_running_turns(state)
-    requested: dict[Person, dict[_Pools, float]] = defaultdict(lambda: defaultdict(float))
+    requested: dict[Payer, dict[_Pools, float]] = defaultdict(lambda: defaultdict(float))
     found = {}
     for request in ordered:
         pools, devices = _wanted(request.shape, request.host, available)
-        owner, length = request.owner, request.length
+        owner, length = request.payer, request.length
         earlier, ahead = requested[owner], 0.0
         for others, hours in earlier.items():
             if not others.isdisjoint(pools):
@@ -117,7 +121,7 @@ def _wanted(shape: Shape, only: str | None, available: frozenset[str]) -> tuple[
     """Return the pools that a request could use, and its least number of devices."""
     demands = {host: each for host, each in shape.demands.items() if host in available and only in (None, host)}
     pools = frozenset((host, pool) for host, each in demands.items() for need in each.needs for pool in need.pools)
-    return _shared(pools), min((each.devices for each in demands.values()), default=0)
+    return _shared(pools), min((each.devices - shape.other_devices for each in demands.values()), default=0)
 
 
 @lru_cache(maxsize=1024)
@@ -126,13 +130,20 @@ def _shared(members: frozenset[_T]) -> frozenset[_T]:
     return members
 
 
-def _usage_after_running_turns(state: State) -> defaultdict[Person, float]:
+def _remaining_seconds(now: datetime, *deadlines: datetime | None) -> float:
+    ends = [end for end in deadlines if end is not None]
+    return max((min(ends) - now).total_seconds(), 0) if ends else ASSUMED_SECONDS
+
+
+def _usage_after_running_turns(state: State) -> defaultdict[Payer, float]:
+    hosts = {host.name: host for host in state.hosts}
     used = defaultdict(float, state.personal_usage)
     reserved_until: dict[str | None, datetime] = {each.id: each.end for each in state.reservations}
     for holder in state.holders:
-        if holder.owner is None or holder.leaving or holder.spare or holder.preemptible:
+        if holder.host not in hosts or holder.owner is None or holder.leaving or holder.spare or holder.preemptible:
             continue
-        ends = [end for end in (holder.ends, reserved_until.get(holder.reservation)) if end is not None]
-        seconds = max((min(ends) - state.now).total_seconds(), 0) if ends else ASSUMED_SECONDS
-        used[holder.owner] += holder.demand.devices * seconds / 3600
+        seconds = _remaining_seconds(state.now, holder.ends, reserved_until.get(holder.reservation))
+        project, user = holder.owner
+        for category, devices in hosts[holder.host].counted(holder.demand).items():
+            used[account_of(project, category), user] += devices * seconds / 3600
     return used

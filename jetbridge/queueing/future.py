@@ -12,6 +12,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from math import inf
 
+from jetbridge.model.device_category import Category
 from jetbridge.queueing.blockers import unused_places
 from jetbridge.queueing.fair_share import GrowingUsage
 from jetbridge.queueing.resources import cards_of
@@ -36,8 +37,8 @@ class Future:
         self._turnover = timedelta(seconds=state.rules.turnover)
         self._usage = GrowingUsage(state)
         self._events: list[tuple[datetime, _Key]] = []
-        self._charged: dict[_Key, tuple[Person, Demand]] = {}  # the holders whose devices count as use
-        self._unused = Counter[tuple[Person, Demand]]()  # the same for reserved places
+        self._charged: dict[_Key, tuple[Person, dict[Category, int]]] = {}  # the holders whose devices count as use
+        self._unused = Counter[tuple[Person, Category]]()  # the same for reserved places
         self._free_at: dict[_Key, datetime] = {}  # of the leaving holders
         self._following: dict[str, list[Reservation]] = {}  # by server: those that it would carry on into
 
@@ -119,8 +120,10 @@ class Future:
         self.changed.add(holder.host)
         self._end_charge(key)
         if holder.owner is not None and not holder.copying:
-            self._charged[key] = holder.owner, holder.demand
-            self._usage.change(self.now, holder.owner, holder.demand, 1)
+            counted = self.hosts[holder.host].counted(holder.demand)
+            self._charged[key] = holder.owner, counted
+            for category, devices in counted.items():
+                self._usage.change(self.now, holder.owner, category, devices)
         if not self.hosts[holder.host].down:
             self._schedule(holder, min(end or self.now, self.now) if holder.leaving else end)
 
@@ -210,7 +213,9 @@ class Future:
 
     def _end_charge(self, key: _Key) -> None:
         if key in self._charged:
-            self._usage.change(self.now, *self._charged.pop(key), -1)
+            owner, counted = self._charged.pop(key)
+            for category, devices in counted.items():
+                self._usage.change(self.now, owner, category, -devices)
 
     # --- reservations ---
 
@@ -227,11 +232,10 @@ class Future:
         for slot in sorted(table.all_slots(), key=lambda each: each.end):
             if slot.heir is not None:
                 self._following.setdefault(slot.heir, []).append(slot.reservation)
-        unused = Counter[tuple[Person, Demand]]()
+        unused = Counter[tuple[Person, Category]]()
         for place in unused_places(table):
             reservation = self.reservations[place.reservation]
-            pools = place.demand.needs[0].pools
-            unused[(reservation.project, reservation.user), Demand((Need(place.devices, pools),))] += 1
+            unused[(reservation.project, reservation.user), place.category] += place.counted_devices
         for key in unused.keys() | self._unused.keys():
             self._usage.change(self.now, *key, unused[key] - self._unused[key])
         self._unused = unused

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from math import inf
 
 from jetbridge.queueing.state import Demand, Need, Request, Shape
@@ -53,11 +53,16 @@ def joined(members: Sequence[Request]) -> Request:
     lengths = [each.length for each in members]
     has_stated_end = any(each.stated for each in members) and inf not in lengths
     return first._replace(
-        shape=Shape(demands, first.shape.kind),
+        shape=_joined_shape(members, demands),
         seconds=None if None in limits else max(filter(None, limits)),
         stated=int(max(lengths)) if has_stated_end else None,
         members=tuple(members),
     )
+
+
+def _joined_shape(members: Sequence[Request], demands: dict[str, Demand]) -> Shape:
+    other_devices = sum(member.shape.other_devices for member in members)
+    return replace(members[0].shape, demands=demands, other_devices=other_devices)
 
 
 def side_by_side(ordered: Sequence[Request], grouped: Collection[str]) -> list[Request]:

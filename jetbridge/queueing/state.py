@@ -5,14 +5,25 @@ from __future__ import annotations
 from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import cached_property
 from math import inf
 from typing import NamedTuple, Protocol
+
+from jetbridge.model.device_category import Category
 
 REVIEW_SECONDS = 10
 """The scheduler runs the policy after each change, and otherwise this often."""
 
 Person = tuple[str, str]
 """A project and a user in it. Someone who works in two projects has a share in each."""
+Account = str | tuple[str, Category]
+"""What hours are charged to: a project for its GPUs, or a project and a category for other devices."""
+Payer = tuple[Account, str]
+"""An account and a user in its project."""
+
+
+def account_of(project: str, category: Category) -> Account:
+    return project if category is Category.GPU else (project, category)
 
 
 class Pool(NamedTuple):
@@ -26,6 +37,7 @@ class Pool(NamedTuple):
     card: str
     count: int = 1  # type: ignore[assignment]  # hides tuple.count
     withheld: int = 0
+    category: Category = Category.GPU
 
 
 class Arrival(NamedTuple):
@@ -85,6 +97,22 @@ class Host:
     down: bool = False
     occupancy: Occupancy | None = field(default=None, compare=False)
 
+    def counted(self, demand: Demand) -> dict[Category, int]:
+        """Return the numbers of the demand's devices whose hours count, by category."""
+        others = self._other_pools
+        if not others:
+            return {Category.GPU: demand.devices} if demand.needs else {}
+        counts: dict[Category, int] = {}
+        for count, pools in demand.needs:
+            category = others.get(min(pools), Category.GPU) if pools else Category.GPU
+            if category is not Category.COMPANION:
+                counts[category] = counts.get(category, 0) + count
+        return counts
+
+    @cached_property
+    def _other_pools(self) -> dict[str, Category]:
+        return {pool.name: pool.category for pool in self.pools if pool.category is not Category.GPU}
+
 
 class Need(NamedTuple):
     """``count`` devices from any of the named pools. The host chooses among them, so the policy assumes the worst."""
@@ -114,6 +142,8 @@ class Shape:
 
     demands: Mapping[str, Demand]
     kind: Hashable = None
+    category: Category = Category.GPU  # that of the hours by which it waits
+    other_devices: int = 0  # how many of a demand's devices are of other categories
 
 
 class Holder(NamedTuple):
@@ -206,6 +236,14 @@ class Request(NamedTuple):
         return self.project, self.user
 
     @property
+    def account(self) -> Account:
+        return account_of(self.project, self.shape.category)
+
+    @property
+    def payer(self) -> Payer:
+        return self.account, self.user
+
+    @property
     def servers(self) -> int:
         """The number of servers of its ``shape``'s kind that it stands for."""
         return sum(each.shape.kind == self.shape.kind for each in self.members) if self.members else 1
@@ -276,7 +314,7 @@ class Rules(NamedTuple):
 
 @dataclass(frozen=True)
 class State:
-    """``usage`` is each project's decayed device-hours, and ``personal_usage`` each person's part of them.
+    """``usage`` is each account's decayed hours, and ``personal_usage`` each person's part of them.
 
     ``reservations`` are in the order in which they were granted.
     ``idle`` has the servers that were warned for being idle, with the time from which each may be released.
@@ -287,7 +325,7 @@ class State:
     holders: Sequence[Holder] = ()
     waiting: Sequence[Request] = ()
     reservations: Sequence[Reservation] = ()
-    usage: Mapping[str, float] = field(default_factory=dict)
+    usage: Mapping[Account, float] = field(default_factory=dict)
     rules: Rules = field(default_factory=Rules)
     idle: Mapping[str, datetime] = field(default_factory=dict)
-    personal_usage: Mapping[Person, float] = field(default_factory=dict)
+    personal_usage: Mapping[Payer, float] = field(default_factory=dict)

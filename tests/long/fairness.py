@@ -14,17 +14,20 @@ from jetbridge.db.clock import utcnow
 from jetbridge.model.user import stable_id
 from tests.long.cloud import TeamCloud, project_of
 from tests.long.facts import parse_time
-from tests.long.fleet import MEMBERS, PROJECTS
+from tests.long.fleet import FLAVORS, MEMBERS, PROJECTS
 
 HOUR, WEEK = timedelta(hours=1), timedelta(days=7)
 
+_GPUS = ("CUSTOM_PCI_10DE_1EB8", "VGPU", "PGPU")
+_NICS = ("CUSTOM_PCI_15B3_1017", "CUSTOM_PCI_15B3_1018")
 _USES = """
-SELECT 1, started_at, ended_at FROM device_holdings WHERE user_id = :user AND project_id = :project AND kind != 'port'
-UNION ALL SELECT devices, started_at, ended_at FROM unused_reservations WHERE user_id = :user AND project_id = :project
+SELECT resource_class, 1, started_at, ended_at FROM device_holdings WHERE user_id = :user AND project_id = :project
+UNION ALL SELECT category, counted_devices, started_at, ended_at FROM unused_reservations
+    WHERE user_id = :user AND project_id = :project
 """
 # The waiting creates that nothing ties to a host. Two with the same flavor and image could take each other's place.
 _WAITING = """
-SELECT i.uuid, i.project_id, i.user_id, i.flavorid || i.image_ref, q.protected_at FROM builds b
+SELECT i.uuid, i.project_id, i.user_id, i.flavorid, i.flavorid || i.image_ref, q.protected_at FROM builds b
 JOIN instances i ON i.uuid = b.instance_uuid JOIN queue_entries q ON q.operation_id = b.id
 WHERE b.kind = 'build' AND b.state = 'waiting' AND b.step = 'wait' AND b.tried_hosts = '[]' AND q.compute_node_id IS NULL
     AND i.uuid NOT IN (SELECT instance_uuid FROM server_group_members)
@@ -42,10 +45,13 @@ SELECT 1 FROM device_holdings WHERE instance_uuid = :uuid
 """
 
 
-def recent_hours(cloud: TeamCloud, project: str, user: str) -> float:
-    """Add up a person's use hour by hour. An hour of last week counts half."""
+def recent_hours(cloud: TeamCloud, project: str, user: str, *, of_nics: bool = False) -> float:
+    """Add up a person's use of GPUs, or else of NICs, hour by hour. An hour of last week counts half."""
     total, now = 0.0, utcnow()
-    for devices, start, end in cloud.sql(_USES, project=project, user=user):
+    counted = (*_NICS, "port") if of_nics else (*_GPUS, "gpu")
+    for kind, devices, start, end in cloud.sql(_USES, project=project, user=user):
+        if kind not in counted:
+            continue
         time, end = parse_time(start), parse_time(end) if end else now
         while time < end:
             total += devices * min((end - time) / HOUR, 1) / 2 ** ((now - time) / WEEK)
@@ -61,6 +67,7 @@ class _Request(NamedTuple):
     uuid: str
     project: str
     user: str
+    flavor: str
     kind: str
     protected: str | None
 
@@ -92,7 +99,9 @@ class Fairness:
         self._checked_at, self._waiting = utcnow(), waiting
 
     def _hours(self, request: _Request) -> float:
-        return recent_hours(self._cloud, request.project, request.user)
+        flavor = FLAVORS[request.flavor]
+        wants_only_nics = bool(flavor.vf or flavor.pf) and not flavor.gpu
+        return recent_hours(self._cloud, request.project, request.user, of_nics=wants_only_nics)
 
     def _check_names(self) -> None:
         if self._cloud.get("/jetbridge/v1/choices")["names"]:

@@ -109,7 +109,24 @@ def test_an_hour_on_a_card_with_audio_is_one_gpu_hour_also_in_stored_hours(site,
     assert site.hours() == expected
 
 
-def test_audio_and_drives_do_not_order_the_queue_for_gpus(site):
-    site.use("RTX:1", "ana", hours=3)
+@pytest.mark.slow
+def test_gpus_and_fpgas_each_have_their_own_fair_order(site):
+    site.use("RTX:1,NVME:1", "ana", hours=3)
     site.use("GPU:1", "bo", hours=4)
+    site.use("FPGA:1", "ana", hours=9)
+    site.use("FPGA:1", "bo", hours=1)
+    site.use("GPU:1", "ali", hours=0.5)
     assert site.first_of("GPU:1", "bo", "ana") == "ana"
+    assert site.first_of("FPGA:1", "ana", "bo") == "bo"
+    assert site.first_of("GPU:1", "ana", "ali") == "ali"
+    site.use("GPU:1", "ali", hours=5)
+    assert site.first_of("GPU:1", "ali", "ana") == "ana"
+    assert site.first_of("FPGA:1", "ana", "ali") == "ali"
+
+
+def test_an_unused_reservation_of_a_card_with_audio_and_a_drive_counts_one_gpu(site):
+    flavor = site.with_devices("RTX:1,NVME:1")
+    site.reserve(flavor, start="now", duration="5h")
+    site.cloud.until(lambda: site.pass_time(minutes=1) or site.report()["unused_reservations"], "it counts as unused")
+    site.pass_time(hours=2)
+    assert [round(each["device_hours"]) for each in site.report()["unused_reservations"]] == [2]

@@ -11,10 +11,11 @@ from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
-from jetbridge.db import claims, cleanings, compute_nodes, kinds, pci_devices, queue_inputs, used_devices
+from jetbridge.db import accelerators, claims, cleanings, compute_nodes, kinds, pci_devices, queue_inputs, used_devices
 from jetbridge.db.connection import Connection
 from jetbridge.model.claim import Claim, Role
-from jetbridge.model.host_state import LOST, DeviceInventory, HostState
+from jetbridge.model.device_category import Category, of_accelerator, of_function
+from jetbridge.model.host_state import ACCELERATOR, LOST, DeviceInventory, HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.pool import Pool as PciPool
@@ -136,9 +137,12 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
     unavailable.withhold_blocked(card_of)
 
     sizes = {name: pool.count for name, pool in pci.items()} | {name: card.total for name, card in cards.items()}
-    pools = [Pool(name, card_of[name], size, unavailable.withheld[name]) for name, size in sizes.items()]
+    categories = _categories(conn, node, devices, names, cards)
+    pools = [
+        Pool(name, card_of[name], size, unavailable.withheld[name], categories[name]) for name, size in sizes.items()
+    ]
     empty = _empty_state(conn, state, installed)
-    hardware = Hardware(empty, pools, pci, cards, tenants.drive_pools(conn, node, devices, names, cards))
+    hardware = Hardware(empty, pools, pci, cards, _drives(pools))
     present = tenants.of_claims(conn, hardware, live, devices, unavailable.held)
     cleaning = {}
     for card, by_pool in unavailable.cleaning_of_cards(card_of).items():
@@ -151,6 +155,29 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
     capacity = _capacity(state, has_devices=bool(pools))
     host = Host(state.host, tuple(pools), capacity, available, not state.alive, occupancy)
     return HostModel(state, empty, host, pci, cards, _claim_demands(live, unavailable.held), cleaning, occupancy)
+
+
+def _categories(
+    conn: Connection,
+    node: int,
+    devices: Sequence[PciDevice],
+    names: Mapping[Hashable, str],
+    cards: Mapping[str, DeviceInventory],
+) -> dict[str, Category]:
+    """Return the category of each pool. ``names`` has the pool of each PCI device's key."""
+    categories = dict.fromkeys(cards, Category.GPU)
+    for device in devices:
+        pci_class = device.extra_info.get("class") or ""
+        categories[names[pool_key(device)]] = of_function(device.vendor_id, pci_class, device.wiring)
+    if of_profiles := {name: card for name, card in cards.items() if card.kind == ACCELERATOR}:
+        types = {accelerator.address: accelerator.device_type for accelerator in accelerators.of_host(conn, node)}
+        for name, card in of_profiles.items():
+            categories[name] = of_accelerator(types.get(card.name), card.resource_class)
+    return categories
+
+
+def _drives(pools: Sequence[Pool]) -> frozenset[str]:
+    return frozenset(pool.name for pool in pools if pool.category is Category.DRIVE)
 
 
 def _claim_demands(live: list[Claim], held: Mapping[str | None, Counter[str]]) -> list[tuple[Claim, Demand]]:

@@ -31,7 +31,7 @@ from jetbridge.scheduler.coordinator import with_constraints
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.queue.hosts import HostModel, read_host
 from jetbridge.scheduler.queue.shapes import ShapeBuilder, shape_key
-from jetbridge.scheduler.queue.usage import RecentUsage, by_project
+from jetbridge.scheduler.queue.usage import RecentUsage, by_account
 from jetbridge.scheduler.queue.view import QueueView, RequestKind, Servers
 from jetbridge.scheduler.snapshot import SnapshotCache
 from jetbridge.steps import idle_servers, turns
@@ -173,7 +173,7 @@ class StateReader:
             if holder := servers.promised_holder(kinds[entry.shape], entry, host):
                 holders.append(holder)
         hosts = [model.host for model in models.values()]
-        state = State(now, hosts, holders, waiting, reserved, by_project(usage), self._rules, idle, usage)
+        state = State(now, hosts, holders, waiting, reserved, by_account(usage), self._rules, idle, usage)
         asked_kinds = tuple(kinds[key] for key in asked)
         return QueueView(state, asked_kinds, fleet, models, entries, kinds, servers, booked, failures)
 

@@ -16,6 +16,7 @@ from jetbridge.db import request_specs, volume_places
 from jetbridge.db.codec import canonical
 from jetbridge.db.connection import Connection
 from jetbridge.errors import PlacementUnknownName
+from jetbridge.model.device_category import Category, leading
 from jetbridge.model.host_state import DeviceInventory
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
@@ -105,6 +106,11 @@ class _Members(NamedTuple):
 class _CachedDemand(NamedTuple):
     model: HostModel
     demand: Demand | None
+    counts: Counter[Category]
+
+    @classmethod
+    def of(cls, model: HostModel, demand: Demand | None) -> _CachedDemand:
+        return cls(model, demand, Counter(model.host.counted(demand) if demand else ()))
 
 
 class ShapeBuilder:
@@ -138,20 +144,21 @@ class ShapeBuilder:
         spec = with_fleet_facts(spec, empty)
         results = filter_hosts(empty, self._cache.get(spec), HostLimits(excluded))
         known, matcher = self._demands.setdefault(key, {}), DeviceMatcher(spec)
-        demands = {}
+        demands, counts = {}, Counter[Category]()
         for state in empty.states(union(mask for result, mask in results.items() if result.filter is None)):
             model, found = models[state.compute_node_id], known.get(state.compute_node_id)
             if found is None or found.model is not model:
-                found = known[state.compute_node_id] = _CachedDemand(model, self._demand(spec, matcher, model))
+                found = known[state.compute_node_id] = _CachedDemand.of(model, self._demand(spec, matcher, model))
             if found.demand is not None:
                 demands[state.host] = found.demand
+                counts = counts or found.counts
         refusals = Counter[str]()
         for result, mask in results.items():
             if result.reason is not None:
                 refusals[result.reason.text] += mask.bit_count()
-        return Shape(demands, self._candidate(key, spec, reserved)), max(
-            refusals, key=refusals.__getitem__, default=None
-        )
+        category = leading(counts)
+        shape = Shape(demands, self._candidate(key, spec, reserved), category, counts.total() - counts[category])
+        return shape, max(refusals, key=refusals.__getitem__, default=None)
 
     def _candidate(self, key: str, spec: RequestSpec, reserved: bool) -> Candidate:
         """Return the same object for as long as possible, because the hosts cache their answers by it."""

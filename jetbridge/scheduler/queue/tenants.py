@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from typing import Any
 
-from jetbridge.db import accelerators, used_devices
+from jetbridge.db import used_devices
 from jetbridge.db.connection import Connection
 from jetbridge.model.capacity import disk_gb
 from jetbridge.model.claim import Claim, Role
-from jetbridge.model.host_state import ACCELERATOR, DeviceInventory
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint
 from jetbridge.pci.device import PciDevice
@@ -41,23 +39,6 @@ def of_claims(
         name = uuid if claim.role is Role.CURRENT else spare_name(uuid)
         found[name] = _tenant(claim, current.get(uuid), Tenant(healthy, kept & healthy, used_up & healthy))
     return found
-
-
-def drive_pools(
-    conn: Connection,
-    node: int,
-    devices: Sequence[PciDevice],
-    names: Mapping[Any, str],
-    cards: Mapping[str, DeviceInventory],
-) -> frozenset[str]:
-    """Return the pools of drives. ``names`` has the pool of each PCI device's key."""
-    pools = {names[pool_key(each)] for each in devices if is_drive(each.extra_info.get("class"))}
-    by_address = {card.name: name for name, card in cards.items() if card.kind == ACCELERATOR}
-    if by_address:
-        for each in accelerators.of_host(conn, node):
-            if each.device_type == "SSD" and each.address in by_address:
-                pools.add(by_address[each.address])
-    return frozenset(pools)
 
 
 def _tenant(claim: Claim, current: Claim | None, devices: Tenant) -> Tenant:

@@ -1,4 +1,4 @@
-"""Sums each person's recent device-hours, held or reserved, which order the queue."""
+"""Sums each person's recent hours of each category of device, held or reserved, which order the queue."""
 
 from __future__ import annotations
 
@@ -8,8 +8,9 @@ from datetime import datetime, timedelta
 
 from jetbridge.db import queue_inputs
 from jetbridge.db.connection import Connection
+from jetbridge.model.device_category import Category
 from jetbridge.queueing.fair_share import decayed_hours
-from jetbridge.queueing.state import Person
+from jetbridge.queueing.state import Account, Payer, account_of
 
 HALF_LIVES = 8
 """Older use would count less than half a percent, and is not read."""
@@ -23,9 +24,9 @@ class RecentUsage:
     def __init__(self, half_life: timedelta) -> None:
         self._half_life = half_life
         self._until: datetime | None = None
-        self._ended: dict[Person, float] = {}  # the hours that ended before ``_until``, as they counted then
+        self._ended: dict[Payer, float] = {}  # the hours that ended before ``_until``, as they counted then
 
-    def read(self, conn: Connection, now: datetime) -> dict[Person, float]:
+    def read(self, conn: Connection, now: datetime) -> dict[Payer, float]:
         if self._until is None or not self._until <= now < self._until + 2 * REFRESH_INTERVAL:
             self._until = until = now - REFRESH_INTERVAL  # later rows may not be committed yet
             self._ended = self._sum(queue_inputs.used_between(conn, until - HALF_LIVES * self._half_life, until), until)
@@ -33,21 +34,23 @@ class RecentUsage:
             self._sum(queue_inputs.used_since(conn, self._until), now),
             0.5 ** ((now - self._until) / self._half_life),
         )
-        for person, hours in self._ended.items():
-            usage[person] += hours * weight
+        for payer, hours in self._ended.items():
+            usage[payer] += hours * weight
         return usage
 
     def _sum(
-        self, rows: Iterable[tuple[str, str, int, datetime, datetime | None]], now: datetime
-    ) -> defaultdict[Person, float]:
-        hours = defaultdict[Person, float](float)
-        for project, user, devices, start, end in rows:
-            hours[project, user] += devices * decayed_hours(start, end, now, self._half_life)
+        self, rows: Iterable[tuple[str, str, str, int, datetime, datetime | None]], now: datetime
+    ) -> defaultdict[Payer, float]:
+        hours = defaultdict[Payer, float](float)
+        for project, user, category, devices, start, end in rows:
+            hours[account_of(project, Category(category)), user] += devices * decayed_hours(
+                start, end, now, self._half_life
+            )
         return hours
 
 
-def by_project(usage: Mapping[Person, float]) -> dict[str, float]:
-    totals = defaultdict[str, float](float)
-    for (project, _), hours in usage.items():
-        totals[project] += hours
+def by_account(usage: Mapping[Payer, float]) -> dict[Account, float]:
+    totals = defaultdict[Account, float](float)
+    for (account, _), hours in usage.items():
+        totals[account] += hours
     return totals

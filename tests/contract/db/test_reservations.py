@@ -58,9 +58,9 @@ def test_unused_hours_end_with_their_reservation_and_outlive_its_purge(database:
         lambda conn: unused_reservations.begin(conn, reservation, unused_reservations.Unused(2, "gpu", 2), NOW)
     )
     with database.read() as conn:
-        assert queue_inputs.used_since(conn, later) == [("project", "user", 2, NOW, None)]
+        assert queue_inputs.used_since(conn, later) == [("project", "user", "gpu", 2, NOW, None)]
     database.write(lambda conn: reservations.close(conn, later))
     assert purge(database, later, dry_run=False).rows["reservations"] == 1
     with database.read() as conn:
         assert queue_inputs.used_since(conn, later) == []
-        assert queue_inputs.used_between(conn, NOW, later) == [("project", "user", 2, NOW, END)]
+        assert queue_inputs.used_between(conn, NOW, later) == [("project", "user", "gpu", 2, NOW, END)]

@@ -5,8 +5,10 @@ from dataclasses import replace
 
 import pytest
 
+from jetbridge.model.device_category import Category
 from jetbridge.queueing.blockers import unused_places
 from jetbridge.queueing.policy import forecast, plan
+from jetbridge.queueing.state import Pool
 from jetbridge.queueing.timetable import Timetable
 from tests.unit.queueing.build import NOW, ONE_GPU, TWO_GPUS, holder, host, request, reservation, shape, state
 
@@ -24,6 +26,16 @@ def test_a_colleague_is_next_after_the_running_turn_of_a_sweep():
     given = state([running], sweep("ann", 5, age=1) + sweep("amy", 1), hosts=[host(gpus=1)])
     assert list(forecast(with_usage(given, amy=2))) == ["amy0", "ann0", "ann1", "ann2", "ann3", "ann4"]
     assert list(forecast(with_usage(given, amy=20)))[:3] == ["ann0", "ann1", "amy0"]
+
+
+@pytest.mark.parametrize("category", [Category.COMPANION, Category.DRIVE, Category.OTHER])
+def test_only_the_gpu_of_a_running_turn_counts_in_the_order_for_gpus(category):
+    card = replace(host(), pools=(Pool("g0", "g0"), Pool("g1", "g0", category=category)))
+    running = holder("x", "g0 g1", 8, owner=("p", "ann"))
+    waiting = sweep("amy", 1, age=1, kind=shape(pools="g0")) + sweep("ann", 1, kind=shape(pools="g0"))
+    given = state([running], waiting, hosts=[card])
+    assert list(forecast(with_usage(given, amy=12))) == ["ann0", "amy0"]
+    assert list(forecast(with_usage(given, amy=6))) == ["amy0", "ann0"]
 
 
 def test_gpus_that_become_free_together_are_shared():
