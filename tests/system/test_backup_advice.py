@@ -23,7 +23,7 @@ def test_a_restore_helps_to_choose_and_warns_of_a_name_in_use(nightly):
     assert re.search(rf"{first.id} \(server of project \S+, last saved 20", refusal)
     assert f"{second.id} (server of project admin, last saved 20" in refusal
     assert "add --all" in nightly("restore", "monday.tar.gz", code=NOT_FOUND)
-    assert "Another volume is also named 'data'" in nightly("restore", "data")
+    assert "Another volume is also named 'data'" in nightly("restore", "data", "--yes")
     assert "Another volume" not in nightly("restore", volume.id, "--name", "copy")
 
 

@@ -100,7 +100,7 @@ def test_a_damaged_tree_of_a_deleted_server_blocks_nothing_else(nightly):
     nightly.teams.delete({"id": deleted.id})
     shutil.rmtree(nightly.timer.cache / "restic")  # as on a new machine
 
-    output = nightly("restore", "other")
+    output = nightly("restore", "other", "--yes")
     assert "these backups are damaged: server deleted of" in output
     assert "is running" in output
     assert not any(nightly.night(code=1).values())
@@ -163,4 +163,4 @@ def test_a_repair_keeps_the_backups_of_a_server_that_it_could_not_save_again(nig
     shutil.rmtree(guest.disk.parent)
     assert "The repair is incomplete" in nightly("repair", "--yes", "--retry-after", "0", code=1)
     assert len(nightly.snapshots(guest)) == 1
-    assert "restic dump failed" in nightly("restore", "vm", code=1)
+    assert "restic dump failed" in nightly("restore", "vm", "--yes", code=1)

@@ -43,7 +43,7 @@ def test_an_admin_restores_a_deleted_server_into_its_owners_project(nightly):
     assert nightly.night() == {guest.id: None, None: None}
     nightly.teams.delete({"id": guest.id})
 
-    copy = Guest(nightly.cloud, nightly("restore", "train, 1", "--json")["id"])
+    copy = Guest(nightly.cloud, nightly("restore", "train, 1", "--yes", "--json")["id"])
     shown = nightly.cloud.show(copy.id)
     assert (shown["tenant_id"], shown["user_id"], list(shown["addresses"])) == (VISION, owner, ["default"])
     assert (copy.read(), Volume.of(copy)[0].read_in(copy)) == ("train, 1", "weights")
@@ -58,7 +58,7 @@ def test_a_backup_from_before_a_move_is_restored_for_the_present_owner(nightly):
     nightly.client("user", "reassign", "bo", "--to", "ali", "--yes")
     present = nightly.cloud.show(guest.id)
     nightly.teams.delete(present)
-    copy = nightly.cloud.show(nightly("restore", "train", "--json")["id"])
+    copy = nightly.cloud.show(nightly("restore", "train", "--yes", "--json")["id"])
     assert (copy["tenant_id"], copy["user_id"]) == (VISION, present["user_id"])
     assert nightly.cloud.sql("SELECT project_id FROM volumes") == [(VISION,), (VISION,)]
 
@@ -327,8 +327,8 @@ def test_a_deleted_volume_is_restored_as_a_new_one(nightly):
     nightly.set_up()
     assert nightly.night() == {volume.id: None, None: None}
     nightly.cloud.client.delete(volume.url).raise_for_status()
-    assert "holds only a volume" in nightly("restore", "weights", "--network", "default", code=1)
-    copy = Volume(nightly.cloud, nightly("restore", "weights", "--json")["id"])
+    assert "holds only a volume" in nightly("restore", "weights", "--yes", "--network", "default", code=1)
+    copy = Volume(nightly.cloud, nightly("restore", "weights", "--yes", "--json")["id"])
     assert (nightly.teams.ok("GET", copy.url, user="ana")["volume"]["name"], read_data(copy.file)) == ("weights",) * 2
 
 

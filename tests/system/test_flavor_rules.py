@@ -75,7 +75,7 @@ def test_the_listing_says_that_a_running_server_stays_unlimited_and_its_advice_l
     listed = machine.command(*rules, user="admin")
     assert "none now, then 8h" in listed
     advice = re.search("without a time limit until its next start. `jetbridge (.*?)`", listed)[1]
-    machine.command(*advice.split(), user="admin")
+    machine.command(*advice.split(), "--yes", user="admin")
     assert hours_left(machine, server) == 8
 
 

@@ -10,6 +10,7 @@ from alembic.operations import Operations
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.system.guest_state import attach_disk
 from tests.system.moves import Guest
+from tests.system.restores import back_up, restore
 from tests.system.teams import VISION, Teams, host_of, with_users
 from tests.system.used_devices import DRIVE, NVME, request_cleaning, unhealthy_devices, with_drives
 from tests.system.volumes import Volume, new
@@ -79,6 +80,21 @@ def test_the_used_and_the_clean_functions_of_one_drive_share_a_provider(tmp_path
         used = drives_of(teams, one, "ana")
         assert drives_of(teams, two, "bo") == set()
         assert drives_of(teams, two, "ali") > used
+
+
+def test_a_drive_that_was_used_after_the_backup_is_withheld_after_a_restore(tmp_path):
+    with running(tmp_path, with_drives(DRIVE), with_users(tmp_path)) as cloud:
+        teams = Teams(cloud)
+        flavor = flavor_of(teams, "alias")
+        back_up(cloud)
+        assert drives_of(teams, flavor, "ana") == {ADDRESS}
+        restore(cloud)
+        cloud.start()
+        teams = Teams(cloud)
+        assert drives_of(teams, flavor, "bo") == set()
+        assert request_cleaning(cloud, ADDRESS).status_code == 409
+        request_cleaning(cloud, ADDRESS, by_hand=True).raise_for_status()
+        assert drives_of(teams, flavor, "bo") == {ADDRESS}
 
 
 def test_an_upgrade_keeps_a_freed_drive_and_spares_a_volume_on_someone_elses_server(tmp_path):

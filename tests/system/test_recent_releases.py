@@ -152,7 +152,7 @@ def test_its_repository_restores_servers_with_their_firmware(tmp_path, release, 
     nightly.set_up("--password-file", tmp_path / "password")
     for name, expected in (("running", GPU_FIRMWARE[release]), ("uefi", "uefi")):
         nightly.teams.delete({"id": guests[name].id})
-        copy = Guest(cloud, nightly("restore", name, "--json")["id"])
+        copy = Guest(cloud, nightly("restore", name, "--yes", "--json")["id"])
         assert (copy.read(), firmware(copy)) == (name, expected)
 
 

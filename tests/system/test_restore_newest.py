@@ -287,7 +287,7 @@ def test_a_volume_alone_returns_from_a_later_backup_of_its_server(nightly):
     volume.attach(guest).raise_for_status()
     volume.wait("in-use").write("newer")
     nightly("run", "vm")
-    assert read_data(Volume(nightly.cloud, nightly("restore", "weights", "--json")["id"]).file) == "newer"
+    assert read_data(Volume(nightly.cloud, nightly("restore", "weights", "--yes", "--json")["id"]).file) == "newer"
 
 
 def test_the_choice_of_an_installation_leaves_no_later_backup_out(nightly):

@@ -36,7 +36,7 @@ def test_while_all_gpus_are_busy_the_command_restores_the_data_and_says_how_to_r
     nightly.volume("weights", guest)
     nightly.set_up()
     nightly("run", "vm")
-    output = " ".join(nightly("restore", "vm", "--name", "copy").split())
+    output = " ".join(nightly("restore", "vm", "--yes", "--name", "copy").split())
     [(uuid,)] = cloud.sql("SELECT uuid FROM instances WHERE display_name = 'copy'")
     assert "is stopped" in output
     assert "It has its data, but cannot start now" in output
@@ -62,7 +62,7 @@ def test_a_snapshot_decides_between_servers_of_one_name(nightly):
     assert all(text in listed for text in (saved.id[:8], first.id, second.id)), listed
     assert second.id not in nightly("list", first.id)
     assert "several have the name" in nightly("restore", "vm", code=2)
-    assert f"which holds {first.id}" in nightly("restore", "vm", "--snapshot", saved.id[:8])
+    assert f"which holds {first.id}" in nightly("restore", "vm", "--yes", "--snapshot", saved.id[:8])
 
 
 @pytest.mark.slow
@@ -105,7 +105,7 @@ def test_a_restored_server_waits_behind_those_that_already_wait(nightly):
     cloud.until(lambda: queue(cloud) == [first], "it waits")
     nightly.set_up()
     nightly("run", "vm")
-    assert "It waits for devices" in nightly("restore", "vm")
+    assert "It waits for devices" in nightly("restore", "vm", "--yes")
     ahead, copy = queue(cloud)
     assert ahead == first
     nightly.teams.delete({"id": other.id})
@@ -126,13 +126,13 @@ def test_the_quota_decides_the_start_and_a_member_cannot_restore(nightly):
     content = archive_of(guest)
     assert nightly.teams.send("POST", f"{J}/imports?restore=true", user="ana", content=content).status_code == 403
 
-    result = nightly("restore", "vm", "--json")
+    result = nightly("restore", "vm", "--yes", "--json")
     copy = Guest(cloud, result["id"])
     assert result["status"] == "SHUTOFF"
     assert "cores" in result["cannot_start"]
     assert copy.read() == "vm"
     assert nightly.teams.send("POST", f"/servers/{copy.id}/action", {"os-start": None}, "ana").status_code == 403
-    assert "instances" in nightly("restore", "vm", code=1)
+    assert "instances" in nightly("restore", "vm", "--yes", code=1)
     guest.do("os-stop")
     guest.do("jetbridge:release")
     assert copy.do("os-start") == "ACTIVE"

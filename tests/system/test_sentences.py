@@ -52,7 +52,7 @@ class Reader(Machine, ReservationClient):
         return self.ok("GET", f"/servers/{server}/os-instance-actions", user="ana")["instanceActions"][0]
 
     def follow(self, sentence):
-        self.command(*sentence["command"].split()[1:], "--no-wait")
+        self.command(*sentence["command"].split()[1:], "--no-wait", "--yes")
 
 
 def plain(sentence):
