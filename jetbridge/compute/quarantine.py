@@ -74,7 +74,7 @@ def replace_devices(host: AgentHost, context: RequestContext, server_uuid: str) 
         ):
             raise Conflict(
                 f"{min(irreplaceable)} provides {driver.noun} to server {server_uuid}, which cannot be replaced in place."
-                " Shelve and unshelve the server, or migrate it."
+                f" Run `jetbridge stop {server_uuid}`; its next start gets another."
             )
     return [pair for each in drivers_with(ReplacesDevices, drivers) for pair in each.replace_unhealthy(context, claim)]
 

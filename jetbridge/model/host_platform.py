@@ -30,7 +30,7 @@ class CardBars(NamedTuple):
 
 
 class HostPlatform(NamedTuple):
-    """None means that the host does not report the fact, as with an older agent or libvirt."""
+    """None means that the host does not report the fact, as with an older libvirt."""
 
     arch: str = "x86_64"
     virt_type: str = "kvm"

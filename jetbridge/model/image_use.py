@@ -18,7 +18,7 @@ _MAX_NAMED = 5
 class Use(enum.Enum):
     """How a server uses an image. The value completes the message "Image X ...", and includes the fix."""
 
-    DISK = "holds the only disk of {}. Unshelve or delete the server; that also deletes the image"
+    DISK = "holds the only disk of {}. Run `jetbridge start` or `jetbridge delete` for the server; that also deletes the image"
     SNAPSHOT = "is being written by a snapshot of {}. Wait for it, or delete the image to cancel it"
     BASE = "is in use by {}, as the base of a disk or as a boot file. Rebuild or delete them first"
     CD = "is in a CD drive of {}. Eject it first, with `jetbridge cd eject`"

@@ -95,7 +95,7 @@ def has_shelved_disk(server: Server) -> str | None:
 
 
 def is_not_shelved(server: Server) -> str | None:
-    return "is on no host. Unshelve or delete it." if server.vm_state is VmState.SHELVED_OFFLOADED else None
+    return "is on no host. Start or delete it." if server.vm_state is VmState.SHELVED_OFFLOADED else None
 
 
 def is_not_running(server: Server) -> str | None:

@@ -119,7 +119,7 @@ TURN_OVER = Cause(
     Conflict,
     "refused.turn_over",
     "Instance {uuid} {cause} and will be"
-    " [shelved. Unshelve it then for a new period{shelves:if}|released. Retry after that].",
+    " [shelved. `jetbridge start` then begins a new period{shelves:if}|released. Retry after that].",
 )
 
 # A condition of ``model/needs.py``, which returns the field ``unmet``.

@@ -41,9 +41,9 @@ _FINDINGS = (
     (
         ("pci", "device"),
         "refused.devices",
-        "request fewer devices, release or shelve a server that has some, or add a device_spec line",
+        "request fewer devices, `jetbridge stop` a server that has some, or add a device_spec line",
     ),
-    (("cpu", "ram"), "refused.capacity", "use a smaller flavor, or release or shelve a server"),
+    (("cpu", "ram"), "refused.capacity", "use a smaller flavor, or `jetbridge stop` a server"),
     (("disk",), "refused.capacity", "use a smaller disk, or delete a server: a released one keeps its disk"),
     (("service",), "refused.service", "start or enable the compute service"),
     (("placement",), "refused.placement", "compare the request with the host's resource providers"),

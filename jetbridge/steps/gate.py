@@ -179,7 +179,7 @@ def require_devices(conn: Connection, claim: Claim, addresses: Collection[str], 
     }
     basis = compute_nodes.get(conn, claim.compute_node_id).generation, _basis(conn, claim.compute_node_id)
     if promise := passage.answer("check_devices", payload, basis)["promise"]:
-        fix = "Migrate it, or release it and start it again" if passage.is_repair else "Try again later"
+        fix = "Migrate it, or run `jetbridge stop` and `jetbridge start`" if passage.is_repair else "Try again later"
         raise Promised(
             f"Server {claim.server.display_name} needs a device of its host, but the free ones are promised to"
             f" {promise}. {fix}."

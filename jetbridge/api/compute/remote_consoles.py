@@ -11,8 +11,7 @@ from fastapi.responses import JSONResponse
 from jetbridge.api.agents import call_agent
 from jetbridge.api.call import Call, ComputeCall, at_version
 from jetbridge.api.compute.servers import find
-from jetbridge.api.console_proxy import NOVNC, NOVNC_PAGE, SOCKET, has_novnc
-from jetbridge.api.console_proxy import RULE as RULE
+from jetbridge.api.console_proxy import NOVNC, NOVNC_PAGE, RULE, SOCKET, has_novnc
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.microversions import check_route
 from jetbridge.api.policy import needs

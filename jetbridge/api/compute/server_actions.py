@@ -14,7 +14,7 @@ from fastapi.responses import JSONResponse
 from pydantic import BeforeValidator, Field, StringConstraints
 
 from jetbridge.accelerator.profile import PROFILE
-from jetbridge.api import fields
+from jetbridge.api import console_proxy, fields
 from jetbridge.api.agents import call_agent
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute import (
@@ -216,8 +216,8 @@ _OTHER_REQUESTS: Mapping[str, tuple[str, Handler]] = {
     "addFloatingIp": ("os_compute_api:os-floating-ips:add", server_floating_ips.add),
     "removeFloatingIp": ("os_compute_api:os-floating-ips:remove", server_floating_ips.remove),
     "os-getConsoleOutput": ("os_compute_api:os-console-output", _console_output),
-    "os-getSerialConsole": (remote_consoles.RULE, partial(remote_consoles.action, "serial")),
-    "os-getVNCConsole": (remote_consoles.RULE, partial(remote_consoles.action, "vnc")),
+    "os-getSerialConsole": (console_proxy.RULE, partial(remote_consoles.action, "serial")),
+    "os-getVNCConsole": (console_proxy.RULE, partial(remote_consoles.action, "vnc")),
     "lock": ("os_compute_api:os-lock-server:lock", _lock),
     "unlock": ("os_compute_api:os-lock-server:unlock", _unlock),
     "shelveOffload": ("os_compute_api:os-shelve:shelve_offload", server_moves.shelve_offload),

@@ -98,7 +98,7 @@ def _require_time_left(call: Call, server: Server, flavor: Flavor) -> None:
     if timer is not None and timer.has_ended(flavor, utcnow()):
         raise Conflict(
             f"Instance {server.uuid} has run longer than the time limit of flavor {flavor.name}."
-            " A new period begins when it is unshelved, or released and started again."
+            " A new period begins with `jetbridge stop` and `jetbridge start`."
         )
 
 

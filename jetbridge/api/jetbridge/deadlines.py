@@ -222,8 +222,8 @@ def _extended(call: Call, conn: Connection, uuid: str, seconds: int) -> tuple[Se
 def _not_running(call: Call, server: Server, seconds: int) -> JetbridgeError:
     """Return the refusal to extend a turn that has ended or not begun. A waiting request can ask for more instead."""
     error = Conflict(
-        f"Cannot extend server {server.display_name}: its time limit is not running. A new one starts when it is built,"
-        " unshelved, or released and started again."
+        f"Cannot extend server {server.display_name}: its time limit is not running. A new one begins when the server"
+        " next gets its turn."
     )
     longest = admins_limit(server.flavor, server.time_limit_seconds) or MAX_SECONDS
     if server.stated_seconds is None or server.stated_seconds >= longest or holds_gpus(server):

@@ -124,7 +124,7 @@ def _what(item: AdoptionChange) -> str:
         "new-disk": f"got a new disk{place}",
         "shelved": "was shelved or deleted",
         "detached": f"volume {item['volume']} was detached",
-        "grown": f"its root disk grew to {item.get('size_gb')} GiB",
+        "grown": f"its root disk grew to {item['size_gb']} GiB",
         "new-flavor": f"got flavor {item['flavor']}",
     }
     return texts.get(item["change"], f"{item['change']}{place}")

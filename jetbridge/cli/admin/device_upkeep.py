@@ -47,7 +47,7 @@ def disable(service: Service, host: DeviceHost, address: Address, reason: Reason
     if owner := result["instance_uuid"]:
         typer.echo(f"Server {owner} still has it. When that server is stopped, run: jetbridge devices replace {owner}")
     for owner in result["vgpu_servers"]:
-        typer.echo(f"Server {owner} still has a vGPU on it. To replace the vGPU, shelve and unshelve the server.")
+        typer.echo(f"Server {owner} still has a vGPU on it. `jetbridge stop {owner}` and `start` give it another.")
 
 
 @with_service

@@ -207,8 +207,7 @@ def deny(
 ) -> None:
     """Remove a destination or a service from what guests may reach.
 
-    This also ends open connections. An upgraded installation allows
-    everything, until you deny that. A destination that was allowed for one
+    This also ends open connections. A destination that was allowed for one
     project stays, unless you name that project.
 
     [bold]Examples[/bold]

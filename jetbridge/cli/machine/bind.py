@@ -217,7 +217,7 @@ def _print_next_steps(plan: Plan) -> None:
     from jetbridge.install.plan import CONFIG
 
     if not plan.chosen:
-        typer.echo(f"\nDone. {return_text(plan)} Before that, release the servers that have them.")
+        typer.echo(f"\nDone. {return_text(plan)} Before that, `jetbridge stop` the servers that have them.")
         return
     is_joined = machine.joined_state(plan.root) is not None
     typer.echo("\nDone. Next:")

@@ -3,6 +3,7 @@
 import pytest
 import yaml
 
+from jetbridge.cli.main import run
 from jetbridge.config.fleet import load_fleet
 from tests.system import moves
 from tests.system.cloud import T4, gpu
@@ -123,12 +124,12 @@ def test_a_vgpu_whose_type_is_gone_names_the_fix(rig):
     other = [{**card("vendor")[0], "vgpu_types": {567: "A40-48Q"}}]
     rig.reboot(devices=other, config={**CONFIG, "devices": {"enabled_mdev_types": ["nvidia-567"]}})
     assert rig.act(server, "os-start") == "SHUTOFF"
-    assert "shelve and unshelve" in faults(rig, server)
+    assert "`jetbridge stop` and `jetbridge start`" in faults(rig, server)
     assert [each["state"] for each in rig.get("vgpus")["vgpus"]] == ["missing"]
-    for action, status in (("shelve", "SHELVED_OFFLOADED"), ("unshelve", "ACTIVE")):
-        rig.cloud.act(server, action)
-        assert rig.cloud.wait(server, status, "ERROR")["status"] == status
-        rig.set()
+    for command in ("stop", "start"):
+        assert run([command, server, "--url", rig.cloud.url]) == 0
+    rig.set()
+    assert [each["state"] for each in rig.get("vgpus")["vgpus"]] == ["ready"]
 
 
 @pytest.mark.slow

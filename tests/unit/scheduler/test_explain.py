@@ -144,6 +144,6 @@ def test_a_release_is_advised_for_memory_but_not_for_disk_space() -> None:
     def fix(rule: str) -> str:
         return refusal_finding("ResourceFilter", Reason(rule, "too little"), Severity.INFO, "h1").fix
 
-    assert "release or shelve a server" in fix("ram")
-    assert "release or" not in fix("disk")
+    assert "`jetbridge stop` a server" in fix("ram")
+    assert "jetbridge stop" not in fix("disk")
     assert "delete a server" in fix("disk")

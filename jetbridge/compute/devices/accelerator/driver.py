@@ -105,7 +105,7 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders, ExchangesC
         if not arqs:
             raise AcceleratorRequestOpFailed(
                 op="use",
-                reason=f"server {claim.server.uuid} has none on host {host.name}. Shelve and unshelve it to bind them again",
+                reason=f"server {claim.server.uuid} has none on host {host.name}. Shelve it; its next start binds them again",
             )
         recorded = {str(arq.address): arq.identity for arq in arqs if arq.identity is not None}
         reports = device_reports(host, context, claim.server.uuid, only=recorded) if recorded else {}
@@ -231,8 +231,8 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders, ExchangesC
             AuditFinding(
                 "devices",
                 handle.address,
-                f"is an accelerator of server {owners[handle.arq_uuid]}, but is gone or has another address. Stop and"
-                " release the server; its next start binds another",
+                f"is an accelerator of server {owners[handle.arq_uuid]}, but is gone or has another address. Run"
+                f" `jetbridge stop {owners[handle.arq_uuid]}`; its next start binds another",
             )
             for handle in handles
             if handle.address not in reports

@@ -205,7 +205,7 @@ def _explain_failure(discovered: HostVgpus, vgpu: Vgpu) -> str | None:
         return None
     return (
         f"{vgpu.address or vgpu.parent} no longer offers vGPU type {vgpu.type}. Restore its vGPU driver, or enable a"
-        " type that `jetbridge vgpu types` lists, and shelve and unshelve the server."
+        " type that `jetbridge vgpu types` lists, and then run `jetbridge stop` and `jetbridge start` for the server."
     )
 
 
