@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Sequence
+from datetime import datetime
 
 from jetbridge.compute import ownership, store
 from jetbridge.compute.holders import uses_folder
@@ -30,7 +31,7 @@ LOCK_SECONDS = 30.0
 def tidy(host: AgentHost) -> None:
     """Erase the disks that have expired or been given up, and those whose space is needed. A failure is only logged."""
     try:
-        for claim in _retained(host):
+        for claim in _retained(host, due_at=host.now()):
             if _has_changed_since_backup(host, claim):
                 _forget(host, claim)
             elif claim.kept_until is None or claim.kept_until <= host.now():
@@ -47,15 +48,15 @@ def make_room(host: AgentHost, needed: int = 0, folder: HostPath | None = None) 
     Nothing is erased for a copy that would not fit anyway. A failure is only logged.
     """
     with host.database.read() as conn:
-        if not kept_disks.on_host(conn, host.name):
+        if not kept_disks.any_on_host(conn, host.name):
             return
     try:
         if folder is not None and not host.connection.folders.shares_file_system(folder):
             return
-        erasable = _erasable(host)
-        if needed and _shortfall(host, needed, growth=0) > _size(host, erasable):
-            needed = 0
         growth = _growth(host, needed)
+        erasable = _erasable(host) if _shortfall(host, needed, growth) else []
+        if needed and erasable and _shortfall(host, needed, growth=0) > _size(host, erasable):
+            needed = 0
         for claim in erasable:
             if not _shortfall(host, needed, growth):
                 return
@@ -92,10 +93,10 @@ def handle_may_keep(host: AgentHost, context: RequestContext, payload: payloads.
     return {"has_room": server is not None and has_room_for(host, server)}
 
 
-def _retained(host: AgentHost) -> list[Claim]:
+def _retained(host: AgentHost, due_at: datetime | None = None) -> list[Claim]:
     """Return the claims that have only a deleted server's disk, oldest first."""
     with host.database.read() as conn:
-        retained = claims.of_deleted_servers(conn, host.name)
+        retained = claims.of_deleted_servers(conn, host.name, due_at)
     return sorted(retained, key=lambda claim: claim.server.updated_at or claim.server.created_at)
 
 

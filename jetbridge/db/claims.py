@@ -31,7 +31,8 @@ _ALL = (
     .order_by(_t.id)
 )
 _OF_SERVER = _ALL.where(_t.instance_uuid == sa.bindparam("server"))
-_OF_NODE = _ALL.where(_t.compute_node_id == sa.bindparam("node"))
+_IS_NO_KEPT_DISK = sa.or_(_t.role != Role.RETAINED.value, _t.kept_until.is_(None))
+_OF_NODE = _ALL.where(_t.compute_node_id == sa.bindparam("node"), _IS_NO_KEPT_DISK)
 _i = tables.instances.c
 _OF_DELETED = (
     _ALL.join(tables.instances, _i.uuid == _t.instance_uuid)
@@ -111,13 +112,20 @@ def current(conn: Connection, server: Server) -> Claim | None:
 
 
 def of_node(conn: Connection, compute_node_id: int) -> tuple[Claim, ...]:
-    """Return the host's claims, including those of deleted servers."""
+    """Return the host's claims, also of deleted servers. Their kept disks are left out, because they can be many."""
     return _with_servers(conn, conn.execute(_OF_NODE, {"node": compute_node_id}).all())
 
 
-def of_deleted_servers(conn: Connection, host: str) -> tuple[Claim, ...]:
-    """Return the claims that have only the disk of a deleted server on this host."""
-    return _with_servers(conn, conn.execute(_OF_DELETED, {"host": host}).all())
+def of_deleted_servers(conn: Connection, host: str, due_at: datetime | None = None) -> tuple[Claim, ...]:
+    """Return the claims that have only the disk of a deleted server on this host.
+
+    With ``due_at``, return only those that are no longer kept then, or whose record is from a restored backup.
+    """
+    query = _OF_DELETED
+    if due_at is not None:
+        is_from_backup = sa.exists().where(tables.restored_servers.c.instance_uuid == _t.instance_uuid)
+        query = query.where(sa.or_(_t.kept_until.is_(None), _t.kept_until <= due_at, is_from_backup))
+    return _with_servers(conn, conn.execute(query, {"host": host}).all())
 
 
 def _with_servers(conn: Connection, rows: Sequence[sa.Row[Any]]) -> tuple[Claim, ...]:

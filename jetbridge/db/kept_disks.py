@@ -28,7 +28,7 @@ _KEPT = (
     .where(_IS_MARKED, _i.deleted != 0)
     .order_by(_i.deleted_at, _c.id)
 )
-_ON_HOST = _KEPT.where(_c.host == sa.bindparam("host"), _c.role == Role.RETAINED.value)
+_ANY_ON_HOST = sa.select(_c.id).where(_IS_MARKED, _c.host == sa.bindparam("host")).limit(1)
 _UNMARK = tables.claims.update().where(_IS_MARKED).values(kept_until=None, remains=None, keep_disk=False)
 
 
@@ -79,9 +79,8 @@ def listing(conn: Connection, project_id: str | None = None) -> list[KeptDisk]:
     return [from_row(KeptDisk, row) for row in conn.execute(query)]
 
 
-def on_host(conn: Connection, host: str) -> list[KeptDisk]:
-    """Return the host's kept disks whose guests are gone, oldest first."""
-    return [from_row(KeptDisk, row) for row in conn.execute(_ON_HOST, {"host": host})]
+def any_on_host(conn: Connection, host: str) -> bool:
+    return conn.execute(_ANY_ON_HOST, {"host": host}).first() is not None
 
 
 def of_server(conn: Connection, server_uuid: str) -> KeptDisk | None:

@@ -223,6 +223,7 @@ def test_a_disk_yields_before_a_guest_starts_that_could_fill_the_host(launch, tm
 
 
 @pytest.mark.slow
+@pytest.mark.direct_hosts("a joined host shares no file system with the images")
 def test_the_oldest_disks_yield_to_an_upload_and_on_a_full_disk(tmp_path):
     """The service runs on a small tmpfs, in a mount namespace of its own."""
     mount = ["unshare", "-rm", "sh", "-c", 'mount -t tmpfs -o size=192m tmpfs "$0" && exec "$@"', tmp_path]
