@@ -78,8 +78,8 @@ def in_order(state: State, requests: Iterable[Request]) -> list[Request]:
         requests,
         key=lambda each: (each.preemptible, each.protected or never, usage.get(each.account, 0), each.submitted),
     )
-    people = {each.payer for each in ordered}
-    if len(people) == len({account for account, _ in people}):  # no two colleagues wait
+    people = {each.owner for each in ordered}
+    if len(people) == len({project for project, _ in people}):  # no two colleagues wait
         return ordered
     hours = _usage_at_turn(state, ordered)
     lines: dict[Hashable, list[Request]] = defaultdict(list)
@@ -130,9 +130,9 @@ def _shared(members: frozenset[_T]) -> frozenset[_T]:
     return members
 
 
-def _remaining_seconds(now: datetime, *deadlines: datetime | None) -> float:
-    ends = [end for end in deadlines if end is not None]
-    return max((min(ends) - now).total_seconds(), 0) if ends else ASSUMED_SECONDS
+def _remaining_seconds(now: datetime, deadline: datetime | None, reserved_until: datetime | None) -> float:
+    end = min(deadline, reserved_until) if deadline and reserved_until else deadline or reserved_until
+    return ASSUMED_SECONDS if end is None else max((end - now).total_seconds(), 0)
 
 
 def _usage_after_running_turns(state: State) -> defaultdict[Payer, float]:

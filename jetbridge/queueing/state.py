@@ -20,10 +20,11 @@ Account = str | tuple[str, Category]
 """What hours are charged to: a project for its GPUs, or a project and a category for other devices."""
 Payer = tuple[Account, str]
 """An account and a user in its project."""
+_GPU = Category.GPU  # a forecast compares with it very often, and an enum's attributes are slow
 
 
 def account_of(project: str, category: Category) -> Account:
-    return project if category is Category.GPU else (project, category)
+    return project if category is _GPU else (project, category)
 
 
 class Pool(NamedTuple):
@@ -101,7 +102,7 @@ class Host:
         """Return the numbers of the demand's devices whose hours count, by category."""
         others = self._other_pools
         if not others:
-            return {Category.GPU: demand.devices} if demand.needs else {}
+            return {_GPU: demand.devices} if demand.needs else {}
         counts: dict[Category, int] = {}
         for count, pools in demand.needs:
             category = others.get(min(pools), Category.GPU) if pools else Category.GPU
@@ -237,7 +238,8 @@ class Request(NamedTuple):
 
     @property
     def account(self) -> Account:
-        return account_of(self.project, self.shape.category)
+        category = self.shape.category
+        return self.project if category is _GPU else (self.project, category)  # ``account_of``, without its call
 
     @property
     def payer(self) -> Payer:
