@@ -43,7 +43,7 @@ _ESCAPE_SEQUENCE = re.compile(r"\x1b\[[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b\n]*(?:\
 _CAUSES = {
     DISK_FULL: "The guest's disk is full or read-only.",
     LEFT_WORK: "The command left processes in the background that were not idle, and they were ended. The job's log names"
-    " them. End your script with `wait` to wait for them, or with `kill` if they are only helpers.",
+    " them. End your script with `wait $pid` for each, or with `kill` if they are only helpers.",
     "mount-pending": "The guest was still mounting a file system. The job's log names it.",
     "reboot-due": "The guest is about to reboot. Submit the job again after that.",
     "tmp-in-memory": "The guest's /tmp is in memory, and could not be copied to its disk, where a job's files outlast the"

@@ -1,12 +1,14 @@
 """What a job leaves behind, in the background and in /tmp, with Debian 13's real systemd in namespaces."""
 
 import subprocess
+import sys
 
 import pytest
 
 from jetbridge.model import job_report
 from jetbridge.virt.in_guest.recipe_script import GuestJob, recipe_script
 from tests.guest.job_guest import UNTIL_RESULT, PlainGuest
+from tests.system.released_agents import PREVIOUS_RELEASE, unpack
 from tests.unit.virt.job_guest import JobGuest
 
 pytestmark = pytest.mark.timeout(900)
@@ -47,6 +49,19 @@ def test_a_unit_that_the_command_has_started_is_awaited(guest):
     afterwards = f"until [ -e /home/ada/asked ]; do sleep 0.2; done; {start}; {UNTIL_RESULT}"
     report = guest.run("sh", "-c", "touch asked; until [ -e training ]; do sleep 0.2; done", afterwards=afterwards)
     assert (report.exit_code, report.log.endswith(b"trained\n")) == (0, True)
+
+
+def test_a_running_guest_of_the_previous_release_awaits_a_delayed_training(guest, tmp_path_factory):
+    release = unpack(PREVIOUS_RELEASE, tmp_path_factory.mktemp("release"))
+    program = "from jetbridge.virt.in_guest.recipe_script import recipe_script; print(recipe_script([]).decode())"
+    released_script = subprocess.check_output([sys.executable, "-c", program], cwd=release)
+    assert b"job_background" not in released_script
+    job = GuestJob("one", ["bash", "-c", f"(sleep 6; python3 train.py 2 {STEADY}) &"])
+    (guest.shared / "now.sh").write_bytes(recipe_script([], job=job))
+    afterwards = f"SUDO_USER=ada sh now.sh job-now; {UNTIL_RESULT}; cat /dev/ttyS0 /etc/tmpfiles.d/*"
+    output = guest.boot(released_script, afterwards=afterwards)
+    report = job_report.read_report(output.encode(), "one")
+    assert (report.exit_code, report.log.endswith(b"trained\n"), "d /tmp 1777" in output) == (0, True, True)
 
 
 def test_slow_work_can_save_and_interrupts_the_job(guest):

@@ -122,7 +122,9 @@ def test_a_stop_reaches_the_program_behind_conda_run(guest):
 def test_a_script_for_slurm_passes_the_stop_on_as_sigusr1(guest, shell):
     guest.init_conda("ml")
     (guest.home / "train.py").write_text(MODEL + EXAMPLE.replace("SIGTERM", "SIGUSR1"))
-    (guest.home / "train.sh").write_text("trap 'kill -USR1 $pid; wait $pid' TERM; python train.py & pid=$!; wait\n")
+    (guest.home / "train.sh").write_text(
+        "trap 'kill -USR1 $pid; wait $pid' TERM; python train.py & pid=$!; wait $pid\n"
+    )
     assert stop_training(guest, f"{shell} train.sh | tee log") == (0, guest.load("checkpoint.pt"))
 
 

@@ -142,7 +142,7 @@ def test_a_job_whose_background_work_was_ended_says_how_to_wait(site):
     for line in ("left-work", "interrupted"):
         print_result(site.console(server), site.job(server)["id"], line)
     assert site.outcome(server) == ("interrupted", "left-work")
-    assert "End your script with `wait`" in site.job(server)["message"]
+    assert "End your script with `wait $pid`" in site.job(server)["message"]
     assert advice(site, server) == "jetbridge run s -- COMMAND"
 
 

@@ -2,7 +2,8 @@
 
 This process adopts the command's orphans, so it learns their exit codes. What is left is judged by its use of the CPU,
 files and a GPU, over one interval at a time. Work is awaited, and idle helpers are left to the unit's stop. What is
-neither, such as a slow download or a model server without requests, is awaited for a while, and then interrupts the job.
+neither, such as a slow download, a model server without requests or a script that pauses before its next run, is
+awaited for a while, and then interrupts the job.
 
 The arguments are the file that marks such an interruption, the interval in seconds, and the command.
 """
@@ -31,7 +32,7 @@ STOP_CODES = {128 + number for number in (signal.SIGHUP, signal.SIGINT, signal.S
 GPU_MAPPING = re.compile(r" /dev/(nvidia-uvm|kfd|dri/|accel/)|i915\.gem")
 # A daemon starts these for the command, so they are not its descendants.
 DETACHED_GROUP = re.compile(r"/docker[-/]|/libpod-|/run-[\w-]+\.service")
-HOW_TO_WAIT = "To wait for a process, end the script with `wait`, or leave out the `&`."
+HOW_TO_WAIT = "To wait for a process and its exit code, leave out the `&`, or end the script with `wait $!`."
 
 Process = namedtuple("Process", "parent name is_alive is_daemon is_window started cpu_seconds group")
 Usage = namedtuple("Usage", "cpu_seconds bytes")
@@ -131,6 +132,24 @@ def read_usage(processes: "dict[int, Process]") -> "dict[int, Usage]":
     return usage
 
 
+def is_timer(pid: int) -> bool:
+    """A monitor also sleeps, but has written something."""
+    return "nanosleep" in read(f"{pid}/wchan") and "wchar: 0\n" in read(f"{pid}/io")
+
+
+def precedes_work(timer: Process, script: Process, command_ended: float) -> bool:
+    """Tell a delayed start, or a pause between two runs, from the loop of a monitor."""
+    if script.started > command_ended - RECENT_SECONDS and timer.started < command_ended + RECENT_SECONDS:
+        return True
+    cpus: float = script.cpu_seconds / max(timer.started - script.started, RECENT_SECONDS)
+    return cpus >= WORKING_CPUS
+
+
+def has_paused_script(processes: "dict[int, Process]", command_ended: float) -> bool:
+    timers = [process for pid, process in processes.items() if process.parent in processes and is_timer(pid)]
+    return any(precedes_work(timer, processes[timer.parent], command_ended) for timer in timers)
+
+
 def judge(before: "dict[int, Usage]", after: "dict[int, Usage]", seconds: float, holds_gpu: bool) -> str:
     pairs = [(before.get(pid, Usage(0, 0)), usage) for pid, usage in after.items()]
     cpus = sum(max(0, new.cpu_seconds - old.cpu_seconds) for old, new in pairs) / seconds
@@ -145,9 +164,11 @@ def judge(before: "dict[int, Usage]", after: "dict[int, Usage]", seconds: float,
 def is_failure(ending: Ending, command_ended: float) -> bool:
     """A helper that the script has killed, or that has only followed its program, has not failed."""
     delay = ending.ended - command_ended
+    was_just_started = ending.started > command_ended - RECENT_SECONDS
+    if ending.code == 128 + signal.SIGKILL and was_just_started:  # memory can run out within seconds
+        return delay > FOLLOW_SECONDS
     if ending.code == 0 or (ending.code in STOP_CODES and delay < RECENT_SECONDS):
         return False
-    was_just_started = ending.started > command_ended - RECENT_SECONDS
     return delay > FOLLOW_SECONDS or (was_just_started and delay > -FOLLOW_SECONDS)
 
 
@@ -201,16 +222,19 @@ class Job:
                 return processes
             time.sleep(min(0.05 + waited / 10, 1))
 
-    def wait_for_work(self, processes: "dict[int, Process]", interval: float) -> bool:
+    def wait_for_work(self, processes: "dict[int, Process]", interval: float, command_ended: float) -> bool:
         """Return whether only idle processes are left, or none."""
         unclear_intervals = 0
         while unclear_intervals < MAX_UNCLEAR_INTERVALS:
             before, began = read_usage(processes), now()
+            was_paused = has_paused_script(processes, command_ended)
             processes = self.wait_for_rest(interval)
             if not processes:
                 return True
             holds_gpu = any(GPU_MAPPING.search(read(f"{pid}/maps")) for pid in processes)
             state = judge(before, read_usage(processes), now() - began, holds_gpu)
+            if state == IDLE and (was_paused or has_paused_script(processes, command_ended)):
+                state = UNCLEAR
             if state == IDLE:
                 tell(f"These were idle for {interval:g} seconds, and are ended: {names_of(processes)}. {HOW_TO_WAIT}")
                 return True
@@ -229,7 +253,7 @@ def run(marker: str, interval: float, command: "list[str]") -> int:
         return result.code
     if processes:
         tell(f"The command has ended. The job waits for its background processes: {names_of(processes)}.")
-        if not job.wait_for_work(processes, interval):
+        if not job.wait_for_work(processes, interval, result.ended):
             open(marker, "w").close()
             return 0  # only then does systemd run the stop that lets them save
     for ending in job.failed:

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.virt.in_guest import job_background
-from jetbridge.virt.in_guest.job_background import GPU_MAPPING, Ending, Usage, is_failure, judge
+from jetbridge.virt.in_guest.job_background import GPU_MAPPING, Ending, Process, Usage, is_failure, judge, precedes_work
 from tests.unit.virt.job_guest import JobGuest
 
 
@@ -57,6 +57,32 @@ def test_an_idle_helper_is_named_and_does_not_fail_the_job(tmp_path):
     assert (code, "idle for 1 seconds, and are ended: sleep." in log) == (0, True)
 
 
+def test_a_delayed_start_is_awaited(tmp_path):
+    code, log = run(tmp_path, "(sleep 4; echo trained; exit 3) &")
+    assert (code, "trained" in log) == (3, True)
+
+
+def test_the_advised_wait_gives_the_exit_code(tmp_path):
+    advice = job_background.HOW_TO_WAIT.split("`")[-2]
+    assert run(tmp_path, f"sh -c 'exit 3' & {advice}")[0] == 3
+
+
+@pytest.mark.parametrize(
+    ("script_started", "cpu_seconds", "timer_started", "is_awaited"),
+    [
+        pytest.param(999, 0, 999, True, id="a delayed start"),
+        pytest.param(999, 580, 1600, True, id="a sweep pauses between runs"),
+        pytest.param(999, 0.1, 1060, False, id="a monitor has gone round"),
+        pytest.param(0, 9, 998, False, id="a loop has copied checkpoints beside the command"),
+    ],
+)
+def test_which_pauses_are_awaited_after_a_command_that_has_ended_at_1000(
+    script_started, cpu_seconds, timer_started, is_awaited
+):
+    script = Process(1, "sh", True, False, False, script_started, cpu_seconds, "")
+    assert precedes_work(script._replace(started=timer_started, cpu_seconds=0), script, 1000) == is_awaited
+
+
 def test_a_failed_command_waits_for_nothing(tmp_path):
     assert run(tmp_path, "sleep 99 & exit 3") == (
         3,
@@ -96,6 +122,7 @@ def test_half_a_minute_of_use_tells_work_from_a_helper(cpu_seconds, megabytes, h
     [
         pytest.param(1, 999, 1000.1, True, id="an import fails"),
         pytest.param(137, 999, 5000, True, id="memory runs out"),
+        pytest.param(137, 999, 1006, True, id="memory runs out while a model loads"),
         pytest.param(1, 0, 1100, True, id="a training outlives the script"),
         pytest.param(137, 0, 1005, False, id="the script kills a large server"),
         pytest.param(1, 0, 1000.2, False, id="a tracker's service follows its program"),

@@ -111,7 +111,7 @@ def test_a_program_saves_undisturbed(tmp_path, line, programs):
 def test_a_trap_can_pass_the_stop_on_as_another_signal(tmp_path):
     guest = JobGuest(tmp_path)
     guest.write("work/slurm.py", TRAIN.replace("SIGTERM", "SIGUSR1", 1))
-    line = "trap 'kill -USR1 $pid; wait $pid' TERM; python3 slurm.py & pid=$!; wait"
+    line = "trap 'kill -USR1 $pid; wait $pid' TERM; python3 slurm.py & pid=$!; wait $pid"
     assert stop(guest, line, 1) == "saved after 1 signal, worker ended: 0\n"
 
 
