@@ -16,6 +16,7 @@ import sys
 import tarfile
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
@@ -30,6 +31,7 @@ from jetbridge.reasons import some
 
 _LEFT_OUT = (".git", RECORDS, NOTES)
 _MAX_LEFT_OUT, _MAX_OF_A_KIND = 20_000, 20
+_MAX_LISTED_FOLDERS, _MAX_LISTED_ENTRIES = 100, 100
 _FIRST_LINE_WITH_CR = re.compile(rb"#![^\n]*\r\n")
 _NAMED_FILES = 5
 _IS_WINDOWS = sys.platform == "win32"
@@ -63,7 +65,7 @@ def pack(folder: str | os.PathLike[str], *, mirror: bool = False, program: str =
         rules = ProjectFiles.above(top)
         left_out: list[str] = []
         entries = list(islice(_entries(top, top, rules, left_out), limits.JOB_FOLDER_ENTRIES.maximum + 1))
-        notes = _notes(entries, left_out, mirror)
+        notes = _notes(top, entries, left_out, mirror)
         _check_amount(named, entries, len(notes))
         _check_program(entries, program)
         archive = _archive(entries, notes)
@@ -110,15 +112,40 @@ def _entries(top: Path, folder: Path, outer: ProjectFiles, left_out: list[str]) 
             yield from _entries(top, path, rules, left_out)
 
 
-def _notes(entries: Sequence[_Entry], left_out: Sequence[str], mirror: bool) -> bytes:
+def _notes(top: Path, entries: Sequence[_Entry], left_out: Sequence[str], mirror: bool) -> bytes:
     """Tell the guest what the files alone do not. It gets only digests of the names that stay on this computer."""
+    contents = dict(islice(_small_folders(top, left_out), _MAX_LISTED_FOLDERS))
     if len(left_out) > _MAX_LEFT_OUT:  # such as a dataset that `*.jpg` ignores
         kinds = [posixpath.join(posixpath.dirname(name), "*" + posixpath.splitext(name)[1]) for name in left_out]
         counts = Counter(kinds)
         left_out = [kind if counts[kind] > _MAX_OF_A_KIND else name for name, kind in zip(left_out, kinds, strict=True)]
-    digests = {hashlib.sha256(name.encode(errors="surrogateescape")).hexdigest()[:12] for name in left_out}
+    digests = sorted(set(map(_digest, left_out)))
     tracked = [entry.name for entry in entries if entry.is_tracked]
-    return json.dumps({"tracked": tracked, "left_out": sorted(digests), "mirror": mirror}).encode()
+    return json.dumps({"tracked": tracked, "left_out": digests, "contents": contents, "mirror": mirror}).encode()
+
+
+def _digest(name: str) -> str:
+    return hashlib.sha256(name.encode(errors="surrogateescape")).hexdigest()[:12]
+
+
+def _small_folders(top: Path, left_out: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
+    """Yield the digests of folders and their contents. Git ignores `data/` whole once its last tracked file has gone."""
+    for name in left_out:
+        if posixpath.basename(name) in (*_LEFT_OUT, "__pycache__") or os.path.islink(top / name):
+            continue
+        with suppress(OSError):  # it is a file, or unreadable
+            contents = list(islice(_names_below(top, name), _MAX_LISTED_ENTRIES + 1))
+            if len(contents) <= _MAX_LISTED_ENTRIES:
+                yield _digest(name), sorted(map(_digest, contents))
+
+
+def _names_below(top: Path, folder: str) -> Iterator[str]:
+    """Unlike ``os.walk``, it reads no more of a large folder than its caller takes."""
+    with os.scandir(top / folder) as entries:
+        for entry in entries:
+            yield f"{folder}/{entry.name}"
+            if entry.is_dir(follow_symlinks=False) and entry.name != "__pycache__":
+                yield from _names_below(top, f"{folder}/{entry.name}")
 
 
 def _check_amount(named: Path, entries: Sequence[_Entry], notes_bytes: int) -> None:

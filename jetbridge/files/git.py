@@ -21,7 +21,9 @@ class Repository:
 
     folder: Path
     tracked: frozenset[str]
-    """Files, submodules, and the folders that lead to them."""
+    """Files and submodules."""
+    tracked_folders: frozenset[str]
+    """The folders that lead to them."""
     ignored: frozenset[str]
     """Untracked files, and folders that a pattern names. Their contents are not listed."""
 
@@ -29,17 +31,21 @@ class Repository:
     def at(cls, folder: Path) -> Repository:
         """Raises ``Invalid`` if git fails, because a guess could send files that it ignores."""
         prefix = _output(folder, "rev-parse", "--show-prefix").removesuffix("\n")
-        tracked: set[str] = set()
-        for name in _output(folder, "ls-files", "-z").split("\0"):
-            while name and name not in tracked:
-                tracked.add(name)
-                name = name.rpartition("/")[0]
+        tracked = _output(folder, "ls-files", "-z").split("\0")[:-1]
+        tracked_folders: set[str] = set()
+        for name in tracked:
+            while (name := name.rpartition("/")[0]) and name not in tracked_folders:
+                tracked_folders.add(name)
         lines = _output(folder, *_STATUS, "--ignored=matching", "--", ".").split("\0")
         ignored = (line[3:].removeprefix(prefix).removesuffix("/") for line in lines if line.startswith("!! "))
-        return cls(folder, frozenset(tracked), frozenset(ignored))
+        return cls(folder, frozenset(tracked), frozenset(tracked_folders), frozenset(ignored))
 
     def tracks(self, path: Path) -> bool:
-        return self._name(path) in self.tracked
+        name = self._name(path)
+        return name in self.tracked or name in self.tracked_folders
+
+    def has_submodule(self, folder: Path) -> bool:
+        return self._name(folder) in self.tracked
 
     def ignores(self, path: Path) -> bool:
         return self._name(path) in self.ignored and not self.tracks(path)
@@ -56,6 +62,11 @@ class Repository:
 
 def is_work_tree(folder: Path) -> bool:
     return (folder / ".git").is_file() or (folder / ".git/HEAD").is_file()
+
+
+def has_lost_repository(work_tree: Path) -> bool:
+    """Return whether ``.git`` leads nowhere, as in a copy of a submodule. Git takes that for a plain folder."""
+    return _run(work_tree, "rev-parse", "--resolve-git-dir", ".git").returncode != 0
 
 
 def is_installed() -> bool:

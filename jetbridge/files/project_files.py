@@ -42,7 +42,9 @@ class ProjectFiles:
         is_known = self.repository is not None and self.repository.folder == folder
         if is_known or not (self.has_git and git.is_work_tree(folder)):
             return rules
-        is_submodule = self.git_alone_decides and self.is_tracked(folder)
+        if git.has_lost_repository(folder):
+            return replace(rules, git_alone_decides=False)
+        is_submodule = self.git_alone_decides and self.repository is not None and self.repository.has_submodule(folder)
         return replace(rules, repository=git.Repository.at(folder), git_alone_decides=is_submodule)
 
     def is_tracked(self, path: Path) -> bool:

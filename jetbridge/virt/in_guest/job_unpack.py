@@ -10,6 +10,7 @@ Each path has three sides: the new copy, the last copy as the index records it, 
     gone              changed              It stays
 
 A path is the sender's if git tracks it, or a copy first brought it. The loser of a conflict goes into the records.
+A file that is the server's is not set back to a version that an earlier copy had, as from a second laptop.
 The server's links to folders, and its mounts, may lead to shared data. Beyond them, only what a copy wrote is changed.
 The arguments are the archive's path and the folder's.
 """
@@ -33,6 +34,7 @@ CACHES = ("__pycache__", ".ipynb_checkpoints", ".mypy_cache", ".pytest_cache", "
 READ_ONLY = (errno.EACCES, errno.EPERM, errno.EROFS)
 FOLDER, UNKNOWN = "folder", "unknown"  # fingerprints, besides those of files and links
 COPY, SERVER, UNRECORDED = "copy", "server", "unrecorded"  # who had a path first
+MAX_EARLIER_VERSIONS = 20
 NAMED_FILES, NAMED_CHARACTERS = 3, 60  # job_log_end.py repeats only the notes in the log's first KiB
 
 OVERRULED = "Changed on both sides: {names}. The server's version stays, unless you add --mirror. Yours is in {sent}"
@@ -40,6 +42,7 @@ REPLACED = "The copy has replaced {names}. The server's own version is kept in {
 CHANGED = "The server's own version of {names} stays. `run --mirror` would move it aside."
 LEFT_OVER = "Your folder no longer has {names}, but the server's stays. `run --mirror` would move it aside."
 UNWRITTEN = "Could not write {names} through the server's link or mount. Yours is in {sent}"
+UNMOVED = "Could not move {names} aside. It is read-only, or belongs to another user such as root."
 NO_TARGET = "The server's folder {names} stays, because the copy's link has no target here."
 REMOVED = "The copy has removed {names}, which your folder lacks. It is kept in {kept}"
 
@@ -58,6 +61,7 @@ class Record(NamedTuple):
     """What the last copy had at a path. ``is_written`` is false if that content has come from the server.
 
     ``written_in`` is the real folder, if the copy has written it beyond a link or a mount.
+    ``earlier`` has the fingerprints of the server's own older versions that copies have had.
     """
 
     fingerprint: str
@@ -66,6 +70,7 @@ class Record(NamedTuple):
     is_written: bool = False
     mode: int = 0
     written_in: str = ""
+    earlier: "tuple[str, ...]" = ()
 
 
 def is_senders(record: Record) -> bool:
@@ -84,11 +89,24 @@ def is_as_written(record: "Record | None", present: "str | None") -> bool:
     return record is not None and record.is_written and record.fingerprint == present
 
 
+def earlier_versions(last: "Record | None", fingerprint: str) -> "tuple[str, ...]":
+    if last is None or not is_servers(last) or last.is_written:
+        return ()
+    if last.fingerprint in (fingerprint, *last.earlier):
+        return last.earlier
+    return (*last.earlier, last.fingerprint)[-MAX_EARLIER_VERSIONS:]
+
+
+def sets_back(record: Record, present: "str | None") -> bool:
+    return present is not None and is_servers(record) and record.fingerprint in record.earlier
+
+
 class Notes:
     """What the sender says about its folder. An archive may lack them.
 
     ``tracked`` has the paths that git tracks. ``left_out`` has digests of the paths that it has, but has not packed.
-    Very many of one kind are given as ``folder/*.jpg``. With ``mirror``, the copy wins everywhere.
+    Very many of one kind are given as ``folder/*.jpg``. ``contents`` has, for each small folder that it has left
+    out, the digests of all that is in it. With ``mirror``, the copy wins everywhere.
     """
 
     def __init__(self, text: "bytes | None") -> None:
@@ -96,10 +114,16 @@ class Notes:
         self.are_given = bool(fields)
         self.tracked = {local_name(str(name)) for name in fields.get("tracked", ())}
         self.left_out = set(fields.get("left_out", ()))
+        self.contents = dict(fields.get("contents", {}))
         self.mirror = bool(fields.get("mirror"))
 
     def leave_out(self, path: str) -> bool:
         return any(digest(name) in self.left_out for name in [*ancestors(path), path])
+
+    def lack(self, path: str) -> bool:
+        """Return whether the path is known to be missing from a folder that is left out."""
+        listings = [self.contents[name] for name in map(digest, ancestors(path)) if name in self.contents]
+        return any(digest(path) not in listing for listing in listings)
 
     def may_leave_out(self, path: str) -> bool:
         names = [*ancestors(path), path]
@@ -196,6 +220,17 @@ def has_only_caches(path: str) -> bool:
     return all(name in CACHES for name in os.listdir(path))
 
 
+def is_movable(path: str) -> bool:
+    """A folder moves only if it may be written. A container leaves some that belong to root."""
+    return not is_real_folder(path) or os.access(path, os.W_OK)
+
+
+def remove_if_empty(folders: "list[str]") -> None:
+    for path in folders:
+        with suppress(OSError):
+            os.rmdir(path)
+
+
 def leads_nowhere(item: Item) -> bool:
     """Return whether the item is a link that would leave the folder, for a target that the guest lacks."""
     target = os.path.join(os.path.dirname(item.path), item.link)
@@ -275,14 +310,21 @@ class Aside:
         """Move the server's file, link or folder into the records."""
         target = os.path.join(self.kept, path)
         if is_real_folder(path) and os.path.isdir(target):  # its files have gone ahead
-            for name in os.listdir(path):
-                self.keep(os.path.join(path, name), None)
-            os.rmdir(path)
+            self.keep_rest(path, target)
         else:
             os.makedirs(os.path.dirname(target), exist_ok=True)
             shutil.move(path, target)
         if note:
             self.named[note].append(path)
+
+    def keep_rest(self, folder: str, target: str) -> None:
+        rest = [os.path.join(folder, name) for name in os.listdir(folder)]
+        if all(map(is_movable, rest)):
+            for path in rest:
+                self.keep(path, None)
+            os.rmdir(folder)
+        else:
+            shutil.move(folder, f"{target}~")
 
     def put(self, item: Item, note: str) -> None:
         """Write the copy's file or link into the records."""
@@ -294,7 +336,7 @@ class Aside:
     def report(self, folder: str) -> None:
         """Print a line for each kind of event, and after those the conflicts that they have no room for."""
         rest = []
-        for note in (OVERRULED, REPLACED, UNWRITTEN, LEFT_OVER, CHANGED, NO_TARGET, REMOVED):
+        for note in (OVERRULED, REPLACED, UNWRITTEN, UNMOVED, LEFT_OVER, CHANGED, NO_TARGET, REMOVED):
             paths = sorted(self.named[note])
             names = ", ".join(repr(path[-NAMED_CHARACTERS:]) for path in paths[:NAMED_FILES])
             more = f" and {len(paths) - NAMED_FILES} more" if len(paths) > NAMED_FILES else ""
@@ -338,6 +380,8 @@ class Merge:
         return leads_out(path) and not self.is_copied_link(path)
 
     def is_only_left_out(self, path: str) -> bool:
+        if self.records[path].is_tracked and self.notes.lack(path):  # git ignores its folder since that has lost it
+            return False
         return self.notes.leave_out(path) or not self.own_places.isdisjoint(ancestors(path))
 
     def run(self) -> None:
@@ -396,11 +440,11 @@ class Merge:
                 pending += [os.path.join(path, name) for name in os.listdir(path)]
                 if path not in self.items:
                     extra_folders.append(path)
+            elif not is_movable(path):
+                self.aside.named[UNMOVED].append(path)
             elif path not in self.items:
                 self.aside.keep(path, REMOVED)
-        for path in reversed(extra_folders):
-            with suppress(OSError):  # something in it has stayed
-                os.rmdir(path)
+        remove_if_empty(extra_folders[::-1])
 
     def outlasts_mirror(self, path: str) -> bool:
         if path not in self.items and (self.notes.leave_out(path) or self.notes.may_leave_out(path)):
@@ -418,10 +462,11 @@ class Merge:
         is_tracked, is_written = path in self.notes.tracked, is_as_written(last, item.fingerprint)
         written_in = last.written_in if last else ""
         record = Record(item.fingerprint, self.origin(last, present), is_tracked, is_written, item.mode, written_in)
+        record = record._replace(earlier=earlier_versions(last, item.fingerprint))
         if present == item.fingerprint:  # an equal file keeps its time, so that make builds nothing again
             self.update_mode(item, last)
             self.records[path] = record
-        elif self.copy_wins(item, present, last, record):
+        elif self.copy_wins(item, present, last, record) and not sets_back(record, present):
             self.place(item, present, last, record)
         else:
             self.give_way(item, last)

@@ -111,6 +111,28 @@ def test_a_clone_inside_the_folder_has_its_own_rules_and_the_outer_ones(tmp_path
     assert packed(top)[0] == {".gitignore", "clone/new.py", "clone/data/loader.py"}
 
 
+def test_a_copy_of_a_submodule_is_a_plain_folder(tmp_path):
+    copied = {".git": b"gitdir: ../.git/modules/lib\n", ".gitignore": b"*.log", "a.log": b"", "a.py": b""}
+    top = repository(tmp_path / "top", {"lib": copied})
+    git(top, "add", ".")
+    assert packed(top)[0] == added(top) == {"lib/.gitignore", "lib/a.py"}
+
+
+def test_a_repository_in_a_tracked_folder_does_not_undo_the_outer_rules(tmp_path):
+    top = repository(tmp_path / "top", {".gitignore": b".env", "src": {".env": b"secret", "a.py": b""}})
+    git(top, "add", ".")
+    git(top / "src", "init", "-q")
+    assert packed(top)[0] == added(top) == {".gitignore", "src/a.py"}
+
+
+def test_a_linked_work_tree_has_its_repositorys_rules(tmp_path):
+    top = repository(tmp_path / "top", {".gitignore": b"data/", "data/loader.py": b""})
+    git(top, "add", "-f", ".")
+    git(top, "commit", "-qm", "first")
+    git(write(top, {".git/info/exclude": b".env"}), "worktree", "add", "-q", tmp_path / "other")
+    assert packed(write(tmp_path / "other", {".env": b"secret"}))[0] == {".gitignore", "data/loader.py"}
+
+
 def test_jetbridgeignore_leaves_out_a_tracked_file(tmp_path):
     top = repository(
         tmp_path / "top", {".jetbridgeignore": b"\xef\xbb\xbfpapers/\r\n", "papers/a.pdf": b"", "a.py": b""}

@@ -157,6 +157,49 @@ def test_a_package_that_becomes_a_module_runs_as_the_module(laptop, server, leav
     assert ("model/__init__.py", b"print('old')") in kept(server)
 
 
+def test_a_tracked_package_leaves_although_git_then_ignores_its_folder(laptop, server):
+    write(laptop, {".gitignore": b"model/", "model": {"__init__.py": b"print('old')", "weights": b"1"}})
+    git(laptop, "init", "-q")
+    git(laptop, "add", "-f", ".")
+    copy(laptop, server)
+    git(laptop, "mv", "model/__init__.py", "model.py")
+    git(laptop, "rm", "-q", "--cached", "model/weights")
+    copy(write(laptop, {"model.py": b"print('new')"}), server)
+    assert (run_python(server), files(server / "model")) == ("new\n", {"weights": b"1"})
+
+
+def test_a_folder_that_a_container_has_left_does_not_fail_the_copy(laptop, server, tmp_path):
+    """In a user namespace, root too cannot move a read-only folder."""
+
+    def copy_as_member(**options):
+        (tmp_path / "archive").write_bytes(b64decode(pack(laptop, **options).folder.archive))
+        member = ["unshare", "--user"] if os.geteuid() == 0 else []
+        command = [*member, sys.executable, "-I", job_unpack.__file__, tmp_path / "archive", server]
+        return subprocess.check_output(command, text=True)
+
+    copy(write(laptop, {"model/__init__.py": b""}), server)
+    for path in ("model/__pycache__/a.pyc", "out/result"):
+        (write(server, {path: b"1"}) / path).parent.chmod(0o555)
+    shutil.rmtree(laptop / "model")
+    copy_as_member()
+    assert "Could not move 'out' aside" in copy_as_member(mirror=True)
+    assert files(server) == {"out/result": b"1"}
+
+
+def test_a_second_laptops_older_checkpoint_does_not_set_the_servers_back(laptop, server, capfd):
+    desktop = laptop.with_name("desktop")
+    for computer, steps in ((laptop, b"1000"), (desktop, b"2000")):
+        copy(write(computer, {"last.pt": steps}), write(server, {"last.pt": steps}))
+    for computer in (laptop, desktop, laptop, laptop):
+        copy(computer, server)
+        assert files(server) == {"last.pt": b"2000"}
+    assert "'last.pt'" in capfd.readouterr().out
+    for edited in (b"by hand", b"1000"):
+        copy(desktop, server)
+        copy(write(laptop, {"last.pt": edited}), server, mirror=edited == b"1000")
+        assert files(server) == {"last.pt": edited}
+
+
 def test_a_fetched_checkpoint_never_sets_the_servers_back(laptop, server, capfd):
     copy(write(laptop, {"train.py": b""}), server)
     for steps in (1000, 2000, 3000):
