@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-from jetbridge.compute import jobs, nvlink
+from jetbridge.compute import jobs, nvlink, space
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.devices.functions import device_reports
 from jetbridge.compute.host import AgentHost
@@ -18,7 +18,7 @@ from jetbridge.model.server import Server, TaskState
 from jetbridge.pci import gpu_models
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.hostfacts import SysfsFacts
-from jetbridge.virt.in_guest.recipe_script import Downloads, recipe_script
+from jetbridge.virt.in_guest.recipe_script import Downloads, GuestJob, recipe_script
 
 
 def script(host: AgentHost, context: RequestContext, claim: Claim, admin_user: str) -> bytes:
@@ -35,12 +35,20 @@ def script(host: AgentHost, context: RequestContext, claim: Claim, admin_user: s
         admin_user,
         accepts_nvidia=accepts_licence(metadata),
         has_vgpu=has_vgpu,
-        job=jobs.for_drive(host, context, claim.server),
+        job=_job_that_fits(host, context, claim.server),
         nvlink=nvlink.link_to_switches(host, claim, ids.keys(), reports),
         downloads=Downloads(
             None if mirror == NO_MIRROR else mirror, settings.recipes_nvidia_branch, settings.recipes_proxy
         ),
     )
+
+
+def _job_that_fits(host: AgentHost, context: RequestContext, server: Server) -> GuestJob | None:
+    """Return the job for the config drive. Raises ``HypervisorError`` if its folder would use the disk's reserve."""
+    job = jobs.for_drive(host, context, server)
+    if job is not None and job.folder is not None:
+        space.require(host, "writing the job's folder to the config drive", len(job.folder.archive))
+    return job
 
 
 def _is_vf(host: AgentHost, address: str) -> bool:

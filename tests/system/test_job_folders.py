@@ -230,6 +230,17 @@ def test_a_full_disk_refuses_folders_and_still_records_a_delete(tmp_path):
         subprocess.run(["umount", "--lazy", tmp_path], check=True)
 
 
+@pytest.mark.slow
+@pytest.mark.all_in_one
+def test_a_folder_does_not_take_the_reserve_of_its_host(launch):
+    site = Jobs(launch(fleet(host("h1", [gpu(1)], config={"jetbridge": {"min_free_disk_mb": 2**30}}))))
+    server = site.stopped(site.flavor(gpus(1)))
+    site.submit_with(noise(1000), server, "true").raise_for_status()
+    assert (site.outcome(server), site.status(server)) == (("not_run", "start-failed"), "SHUTOFF")
+    site.submit(server, "true").raise_for_status()
+    assert site.outcome(server) == ("succeeded", None)
+
+
 def deliver_the_largest_folder(site, **where):
     """It reaches a stopped server through its drive, and a running one through the script for SSH."""
     folder = noise(limits.JOB_FOLDER.maximum)
