@@ -7,7 +7,9 @@ import sys
 
 import pytest
 
+from jetbridge.client import lost_replies
 from tests.system.cloud import running
+from tests.system.flaky_proxy import flaky_proxy
 from tests.system.jobs import print_result
 from tests.system.laptops import Site
 from tests.system.moves import Guest
@@ -171,6 +173,21 @@ def test_run_asks_before_it_starts_a_job_in_a_running_server_and_a_failed_login_
     stand_in_for_ssh(site, tmp_path, f"echo Welcome; echo jetbridge-ready; {report}")
     assert "has started" in site.type("run", "train", "--", "true", answers="y\n").out
     assert job(site)["state"] == "running"
+
+
+def test_a_job_whose_script_for_ssh_is_lost_is_said_not_to_run(site, tmp_path, monkeypatch):
+    monkeypatch.setattr(lost_replies, "ARRIVAL_SECONDS", 0)
+    site.run(site.flavors["gpu.GPU"], "ana", name="train")
+    stand_in_for_ssh(site, tmp_path, "echo jetbridge-ready; cat")
+    with flaky_proxy(site.cloud.url) as proxy:
+
+        def drop_the_second(method, path):  # the first is refused, because the server runs
+            if path.endswith("/job"):
+                proxy.fault = lambda method, path: "drop" if path.endswith("/job") else None
+
+        proxy.fault = drop_the_second
+        output = site.type("run", "train", "--url", proxy.url, "--yes", "--wait", "--", "true", code=125)
+    assert "the job does not run" in output.err
 
 
 def test_the_question_of_run_names_the_end_that_the_job_will_have(site):

@@ -14,6 +14,7 @@ from jetbridge.cli.shared import own_servers, watch
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell
 from jetbridge.cli.shared.sentences import said
+from jetbridge.client.lost_replies import OutcomeUnknown
 
 if TYPE_CHECKING:
     from jetbridge.cli.shared.service import Service
@@ -25,6 +26,7 @@ if TYPE_CHECKING:
 READY = b"jetbridge-ready"
 """As in receive-job.sh."""
 _ENDS_TOO = "That also ends its notebooks and other programs."
+_NO_SCRIPT = "no reply came, so the job does not run. The server keeps running. Submit the job again in 5 minutes."
 _TAKES_PLACE = "With --replace, the job runs at that turn, and the server stops after it."
 
 
@@ -107,9 +109,12 @@ def _start_through_ssh(service: Service, client: Client, uuid: str, request: Req
     with GuestProgram(service, uuid, "receive-job.sh") as guest:
         if guest.line_with(READY) is None:
             raise CliError(f"the job was not submitted, and the server keeps running. SSH says: {guest.finish()}")
-        submitted = client.jobs.submit_through_ssh(
-            uuid, request.command, duration=request.duration, folder=request.folder
-        )
+        try:
+            submitted = client.jobs.submit_through_ssh(
+                uuid, request.command, duration=request.duration, folder=request.folder
+            )
+        except OutcomeUnknown as error:  # only the reply has the script that starts the job
+            raise CliError(f"{_NO_SCRIPT} The cause: {error.message}", error.code) from None
         guest.send(str(submitted["script"]).encode())
         if problem := guest.finish():
             watch.tell(f"SSH has failed: {problem}")
