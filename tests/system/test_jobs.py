@@ -250,8 +250,7 @@ def test_the_command_and_the_log_stay_in_the_project_and_go_with_the_server(site
 def test_a_job_on_a_server_without_disks_says_that_they_are_missing(site):
     server = site.run(site.flavor(GPU), "ana")
     Guest(site.cloud, server).do("os-stop")
-    [folder] = site.cloud.state.glob("sim/h1/guests/instance-*")
-    shutil.rmtree(folder)
+    shutil.rmtree(Guest(site.cloud, server).disk.parent)
     site.submit(server, "true").raise_for_status()
     assert site.outcome(server) == ("not_run", "disks-missing")
     assert "disks are missing on its host. Ask an administrator." in site.job(server)["message"]
