@@ -13,12 +13,14 @@ from jetbridge.client.errors import UNREACHABLE, ClientError
 
 if TYPE_CHECKING:
     from jetbridge.views.requests import RequestOutcome
+    from jetbridge.views.states import RequestState
 
 KEY_HEADER = "Jetbridge-Request-Key"
 ARRIVAL_SECONDS = 2.0
 """How long a request that the service does not know may still be on its way."""
 RECONNECT_SECONDS = 30.0
 """How long a command that otherwise waits for nothing tries to reach the service again."""
+_KNOWN: tuple[RequestState, ...] = ("answered", "accepted")
 
 
 class NoReply(ClientError):
@@ -54,4 +56,4 @@ def find_outcome(
 
 
 def _is_open(outcome: RequestOutcome) -> bool:
-    return outcome["state"] not in ("answered", "accepted")
+    return outcome["state"] not in _KNOWN

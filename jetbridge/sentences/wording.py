@@ -302,7 +302,7 @@ REMEDIES = {
     ),
     "cancel": Remedy("You can leave the queue.", "jetbridge queue --cancel {server:argument}"),
     "free_own": Remedy(
-        "Your project's stopped server {holder}[, which belongs to {owner},] is in the way, and you can release it.",
+        "Your project's stopped server {holder}[, which belongs to {owner},] is in the way, and you can free its GPU.",
         "jetbridge stop {holder:argument}",
     ),
     "start": Remedy("You can start it again.", "jetbridge start {server:argument}"),
@@ -320,7 +320,7 @@ REMEDIES = {
     "give_way": Remedy(
         "Leave your work as a job, or stop the server when you are done.", "jetbridge stop {server:argument}"
     ),
-    "release": Remedy("You can release it.", "jetbridge stop {server:argument}"),
+    "release": Remedy("You can free its GPU.", "jetbridge stop {server:argument}"),
     "stop_for_card": Remedy(
         "Save your work and stop the server. Its next start gets an equal card.", "jetbridge stop {server:argument}"
     ),
@@ -329,7 +329,7 @@ REMEDIES = {
         "jetbridge logs {server:argument}",
     ),
     "release_for_card": Remedy(
-        "Release the server. Its next start gets an equal card.", "jetbridge stop {server:argument}"
+        "Stop the server. Its next start gets an equal card.", "jetbridge stop {server:argument}"
     ),
     "delete": Remedy("You can delete it.", "jetbridge delete {server:argument}"),
     "recreate": Remedy(

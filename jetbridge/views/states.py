@@ -43,6 +43,7 @@ LoginStateName = Literal["offered", "applied", "not_taken"]
 JobStateName = Literal["queued", "starting", "running", "succeeded", "failed", "interrupted", "not_run", "unknown"]
 CopyState = Literal["waiting", "running", "volumes"]
 QueueState = Literal["waiting", "starting"]
+RequestState = Literal["running", "answered", "accepted", "unknown"]
 RequestOutcome = Literal["running", "succeeded", "failed"]
 
 # Guests

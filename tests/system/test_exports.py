@@ -38,6 +38,7 @@ def teams(tmp_path_factory):
 def cloud(teams):
     yield teams.cloud
     teams.delete_all()
+    teams.cloud.erase_deleted()
     assert_nothing_is_left(teams.cloud)
 
 

@@ -81,9 +81,10 @@ def copy_to_previous_schema(source: Connection, target: Connection) -> None:
     ):
         names = {column["name"] for column in sa.inspect(target).get_columns(table.name)} - {"id"}
         columns = [column for column in table.columns if column.name in names]
-        old = sa.table(table.name, *(sa.column(each.name, each.type) for each in columns))
+        dropped = {"alternates": "[]"} if table is tables.builds else {}
+        old = sa.table(table.name, *(sa.column(each.name, each.type) for each in columns), *map(sa.column, dropped))
         for row in source.execute(sa.select(*columns).order_by(*table.primary_key)).mappings():
-            target.execute(old.insert().values(**row))
+            target.execute(old.insert().values(**row, **dropped))
 
 
 def test_every_unfinished_operation_is_converted(empty_url: str, tmp_path: Path) -> None:

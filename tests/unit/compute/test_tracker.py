@@ -201,7 +201,7 @@ def test_a_claim_does_not_overcommit_a_numa_node_although_the_host_has_capacity(
     bench: MakeBench, ratios: tuple[float, float], first: tuple[int, int], last: tuple[int, int], words: str
 ) -> None:
     """The two nodes together have enough left, but neither has alone."""
-    settings = Settings(cpu_allocation_ratio=ratios[0], ram_allocation_ratio=ratios[1])
+    settings = Settings(cpu_allocation_ratio=ratios[0], ram_allocation_ratio=ratios[1], reserved_host_memory_mb=512)
     host = bench(settings=settings, vcpus=None, memory_mb=None, numa=NUMA)
 
     def server(vcpus: int, memory_mb: int) -> Server:

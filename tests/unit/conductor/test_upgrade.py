@@ -21,8 +21,10 @@ def upgrade(harness: Harness) -> None:
     def write(conn: Connection) -> None:
         conn.execute(builds.delete().where((builds.c.state == "queued") | builds.c.kind.not_in(("build", "delete"))))
         conn.execute(builds.update().values(details="{}"))
+        conn.exec_driver_sql("ALTER TABLE builds ADD COLUMN alternates TEXT DEFAULT '[]'")  # that schema had it
         with Operations.context(MigrationContext.configure(conn)):
             import_module("jetbridge.db.migrations.versions.0031_workflows").upgrade()
+        conn.exec_driver_sql("ALTER TABLE builds DROP COLUMN alternates")
 
     harness.queue.waiting.clear()
     harness.database.write(write)
