@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import sqlite3
+from collections.abc import Collection
 from contextlib import closing
 from pathlib import Path
 
 from sqlalchemy.dialects import sqlite
 from sqlalchemy.schema import CreateTable
 
-from jetbridge.db import damage
+from jetbridge.db import backup_grants, damage
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import destinations
 
@@ -29,11 +30,13 @@ _STATEMENTS = (
     " WHERE port_id IN (SELECT id FROM main.ports)",
     "UPDATE ports SET admin_state_up = 0 WHERE id IN (SELECT id FROM present.ports WHERE NOT admin_state_up)",
     "UPDATE floating_ips SET port_id = NULL"
-    " WHERE (address, port_id) NOT IN (SELECT address, port_id FROM present.floating_ips WHERE port_id IS NOT NULL)",
+    " WHERE (address, port_id) NOT IN (SELECT address, port_id FROM present.floating_ips WHERE port_id IS NOT NULL)"
+    " AND 'address ' || address || ' ' || port_id NOT IN never_ended",
     "REPLACE INTO freed_addresses SELECT address, project_id, freed_at FROM present.freed_addresses",
     "REPLACE INTO freed_addresses SELECT address, project_id, :now FROM present.floating_ips"
     " WHERE address NOT IN (SELECT address FROM main.floating_ips)",
-    "DELETE FROM host_allowances WHERE id NOT IN (SELECT id FROM present.host_allowances)",
+    "DELETE FROM host_allowances WHERE id NOT IN (SELECT id FROM present.host_allowances)"
+    " AND 'service ' || id NOT IN never_ended",
 )
 
 _DESTINATION = "id, target, project_id, privileged_ports, description"
@@ -59,7 +62,7 @@ def has_routed_network(database: Path) -> bool:
         return False
 
 
-def carry_over(copy: Path, present: Path) -> bool:
+def carry_over(copy: Path, present: Path, never_ended: Collection[str] = ()) -> bool:
     """Change ``copy`` to have the routed network, groups, rules and way out of ``present``, and no other access.
 
     Return False and change nothing if ``present`` is damaged, or ``copy`` is of a release without the routed network.
@@ -72,6 +75,7 @@ def carry_over(copy: Path, present: Path) -> bool:
             if conn.execute("SELECT 1 FROM present.sqlite_master WHERE name = 'destinations'").fetchone():
                 statements = (*statements, *_WAY_OUT)
             with conn:
+                backup_grants.exempt(conn, never_ended)
                 for statement in statements:
                     conn.execute(statement, {"now": utcnow().isoformat(" ", "microseconds")})
     except damage.ERRORS:

@@ -19,6 +19,7 @@ from jetbridge.db.snapshot import keep_revocations
 from jetbridge.errors import Conflict, Invalid, JetbridgeError
 from jetbridge.files.space import measure
 from jetbridge.image.permissions import restrict
+from jetbridge.service import restore_losses
 from jetbridge.service.backup import DATABASE, DATABASES, IMAGE, IMAGE_NOTE, MAIN_DATABASE, Entry, Manifest, checksum
 from jetbridge.service.operator_files import recorded, settings_in
 from jetbridge.service.restored_users import keep_access_ended
@@ -52,16 +53,17 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
         with tempfile.TemporaryDirectory(prefix=".restore-", dir=state) as scratch:
             staged = _extract(archive, manifest, state, Path(scratch), progress)
             host_advice = _keep_revocations(staged, state)
-            user_advice = keep_access_ended(manifest, staged, state) + _keep_grants_ended(staged, state)
-            network_advice = _keep_guests_closed(staged, state)
+            user_advice = keep_access_ended(manifest, staged, state)
+            grant_advice, losses = _keep_grants_ended(manifest, staged, state)
             notice_advice = _keep_recipients(staged, state)
             lost_changes = _lost_changes(staged, state)
             folder.restored.touch()
             replaced_dir = folder_for_replaced(state, "restore")
+            restore_losses.write(state, losses)
             done = [_install(entry, source, state, replaced_dir) for entry, source in staged]
         with suppress(OSError):  # fails unless it is empty
             replaced_dir.rmdir()
-        return done + host_advice + user_advice + network_advice + notice_advice + lost_changes
+        return done + host_advice + user_advice + grant_advice + notice_advice + lost_changes
     except OSError as error:
         raise JetbridgeError(f"Cannot restore into {state}: {error}. Fix this and restore again") from None
     finally:
@@ -70,7 +72,7 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
 
 def hand_back(folder: StateDir) -> None:
     """Unlock the folder, and give the service the files that root may have created in it."""
-    for name in ("lock", "jetbridge.log", "images", *DATABASES):
+    for name in ("lock", "jetbridge.log", "images", restore_losses.FILE, *DATABASES):
         _chown_to_service(folder.path / name, folder.path)
     folder.release()
 
@@ -134,20 +136,26 @@ def _require_space(image: Entry, size: int, state: Path, min_free_mb: int | None
             raise Conflict(f"Nothing was restored. Image {image.path.name} does not fit: {refusal}.")
 
 
-def _keep_grants_ended(staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:
-    present = state / MAIN_DATABASE
-    copy = next((path for entry, path in staged if entry.path == Path(MAIN_DATABASE)), None)
-    return backup_grants.carry_over(copy, present) if copy and backup_users.have_common_history(copy, present) else []
-
-
-def _keep_guests_closed(staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:
-    """Carry the present security groups into the unpacked database. Return what the operator must know."""
-    present = state / MAIN_DATABASE
+def _keep_grants_ended(
+    manifest: Manifest, staged: Sequence[tuple[Entry, Path]], state: Path
+) -> tuple[list[str], restore_losses.Losses]:
+    """Take ended access from the unpacked database. Return what the operator must know, and what a later restore must."""
+    present, losses = state / MAIN_DATABASE, restore_losses.read(state)
     copy = next((path for entry, path in staged if entry.path == Path(MAIN_DATABASE)), None)
     if copy is None:
-        return []
+        return [], losses
+    never_ended = losses.never_ended(backup_grants.read(copy), datetime.fromisoformat(manifest.created))
+    is_related = backup_users.have_common_history(copy, present)
+    advice = backup_grants.carry_over(copy, present, never_ended) if is_related else []
+    advice += _keep_guests_closed(copy, present, never_ended)
+    replaced = backup_grants.read(present) if is_related else None
+    return advice, losses.after_restore(replaced, backup_grants.read(copy), datetime.now(UTC))
+
+
+def _keep_guests_closed(copy: Path, present: Path, never_ended: restore_losses.Grants) -> list[str]:
+    """Carry the present security groups into the unpacked database. Return what the operator must know."""
     is_routed = backup_networks.has_routed_network(present) and backup_users.have_common_history(copy, present)
-    if is_routed and backup_networks.carry_over(copy, present):
+    if is_routed and backup_networks.carry_over(copy, present, never_ended):
         return [
             "security groups stay as they are now, as does the guests' outbound access, and no removed floating IP or"
             " host service is connected again"

@@ -253,6 +253,46 @@ def test_a_restore_gives_back_no_role_key_image_or_flavor(tmp_path, capsys):
         assert (is_admin["demoted"], is_admin["promoted"]) == (False, True)
 
 
+@pytest.mark.slow
+def test_a_newer_backup_brings_back_what_an_older_one_lacked_but_nothing_that_has_ended(tmp_path):
+    def archive(name):
+        return [str(tmp_path / f"{name}.tar.gz"), "--state-dir", str(cloud.state)]
+
+    def access_after_restoring(*names):
+        cloud.stop()
+        for name in names:
+            assert run(["restore", *archive(name), "--yes"]) == 0
+        cloud.start()
+        keys = [pair["keypair"]["name"] for pair in teams.ok("GET", "/os-keypairs")["keypairs"]]
+        return keys, [teams.send("GET", path, user="ana").status_code for path in (image, "/flavors/p")]
+
+    with running(tmp_path, FLEET, with_users(tmp_path)) as cloud:
+        teams = Teams(cloud)
+        image = f"/image/v2/images/{teams.ok('POST', '/image/v2/images', {'visibility': 'private'})['id']}"
+        private = {"id": "p", "name": "p", "ram": 512, "vcpus": 1, "disk": 1, "os-flavor-access:is_public": False}
+        teams.ok("POST", "/flavors", {"flavor": private})
+        assert run(["backup", *archive("monday")]) == 0
+
+        for name in ("kept", "lost", "old"):
+            teams.ok("POST", "/os-keypairs", {"keypair": {"name": name, "public_key": public_key()}})
+        teams.ok("POST", "/flavors/p/action", {"addTenantAccess": {"tenant": stable_id("project", "vision")}})
+        patch = '[{"op": "replace", "path": "/visibility", "value": "public"}]'
+        headers = {"Content-Type": "application/openstack-images-v2.1-json-patch"}
+        cloud.client.patch(cloud.url + image, content=patch, headers=headers).raise_for_status()
+        assert run(["backup", *archive("friday")]) == 0
+
+        teams.ok("DELETE", "/os-keypairs/lost")
+        assert access_after_restoring("monday", "monday", "friday") == (["kept", "old"], [200, 200])
+        teams.ok("DELETE", "/os-keypairs/old")
+        assert access_after_restoring("friday") == (["kept"], [200, 200])
+
+        cloud.stop()
+        (cloud.state / "jetbridge.sqlite3").write_bytes(b"damaged" * 1000)
+        assert access_after_restoring("monday", "friday") == (["kept", "lost", "old"], [200, 200])
+        teams.ok("DELETE", "/os-keypairs/lost")
+        assert access_after_restoring("friday") == (["kept", "old"], [200, 200])
+
+
 def public_key():
     key = Ed25519PrivateKey.generate().public_key()
     return key.public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH).decode()

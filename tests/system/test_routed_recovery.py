@@ -77,6 +77,27 @@ def test_a_restore_reopens_nothing_and_a_newer_server_is_adopted_with_its_addres
     assert access(cloud, new) == before[1]
 
 
+def test_a_newer_backup_brings_back_the_network_access_that_an_older_one_lacked(launch):
+    cloud = launch(routed.two_hosts())
+    team = team_of(cloud)
+    server, lan = boot(team, "default"), team.offer("172.27.255.200", "172.27.255.209")["network_id"]
+    network = f"{API}/networks/{team.ok('POST', f'{API}/networks', {'network': {'name': 'data'}})['network']['id']}"
+    back_up(cloud)
+    older = (cloud.folder / "backup").rename(cloud.folder / "older")
+    floating = team.add("floatingip", floating_network_id=lan, port_id=team.port_of(server)["id"])
+    team.ok("POST", f"{OWN_API}/allowances", {"protocol": "tcp", "port_min": 22, "port_max": 22})
+    team.ok("PUT", network, {"network": {"shared": True}})
+    back_up(cloud)
+
+    cloud.stop()
+    restore_backup(older, cloud.state, lambda _: None)
+    restore_backup(cloud.folder / "backup", cloud.state, lambda _: None)
+    cloud.start()
+    routed.sync(cloud)
+    assert enforced(cloud, server).floating_ip == floating["floating_ip_address"]
+    assert (len(routed.state(cloud).allowances), team.ok("GET", network)["network"]["shared"]) == (1, True)
+
+
 def test_servers_that_waited_or_had_only_a_port_at_the_backup_return_as_they_were_last(launch):
     cloud = launch(routed.two_hosts())
     team = team_of(cloud)
