@@ -15,13 +15,16 @@ from jetbridge.compute.holders import devices_of, uses_folder
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import compute_nodes, device_health, restore_holds, used_devices, volumes
 from jetbridge.db.codec import flavor_to_json
+from jetbridge.db.connection import Connection
 from jetbridge.errors import DomainNotFound, GuestXmlInvalid, JetbridgeError
 from jetbridge.model import states
 from jetbridge.model.adoption import Goal, Guest, nic_differences, of_guest
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.footprint import frees_devices
 from jetbridge.model.restore_hold import GuestReport
+from jetbridge.model.server import Server
 from jetbridge.pci.lost_cards import is_lost
+from jetbridge.pci.used import returned_to
 from jetbridge.rpc import replies
 from jetbridge.steps import noted_changes
 from jetbridge.virt.connection import DomainInfo
@@ -107,6 +110,27 @@ class RestoreReport:
         news = {uuid: report for uuid, report in reports.items() if report is not stored[uuid]}
         if news or is_first:
             host.database.write(partial(restore_holds.store_reports, node_id=view.node.id, reports=news))
+
+
+def keep_drives(host: AgentHost, guest: DomainInfo, server: Server) -> None:
+    """Give the drives of a guest that is being recovered to the server's project. A restore withholds them from all.
+
+    A stopped guest proves nothing about a drive that another guest has too.
+    """
+    addresses = set(devices_of(host, [guest]))
+    if guest.state not in RUNNING:
+        addresses -= set(devices_of(host, [other for other in host.connection.domains() if other.uuid != guest.uuid]))
+    if not addresses:
+        return
+    node_id = store.node(host).id
+
+    def write(conn: Connection) -> None:
+        compute_nodes.lock(conn, node_id)
+        uses = [use for use in used_devices.of_node(conn, node_id).values() if use.address in addresses]
+        drives = [drive for use in uses if (drive := returned_to(use, server.uuid, server.project_id))]
+        used_devices.change(conn, node_id, save=drives)
+
+    host.database.write(write)
 
 
 def reclaim_devices(host: AgentHost, guests: Collection[DomainInfo]) -> None:

@@ -112,6 +112,13 @@ def suspected(use: Use, pci_class: str | None) -> Use:
     return replace(use, clearance=Clearance.ADMIN if is_drive(pci_class) else Clearance.CLEANER, claim_uuid=None)
 
 
+def returned_to(use: Use, server_uuid: str, project_id: str) -> Use | None:
+    """Return the record of a free drive whose guest has become known, or None for any other function."""
+    if not (use.released and use.awaits_admin):
+        return None
+    return replace(use, clearance=Clearance.PROJECT, instance_uuid=server_uuid, project_id=project_id)
+
+
 def is_drive(pci_class: str | None) -> bool:
     return str(pci_class).startswith("0x01")
 

@@ -7,10 +7,11 @@ import sqlalchemy as sa
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
 
+from jetbridge.cli.main import run
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.system.guest_state import attach_disk
 from tests.system.moves import Guest
-from tests.system.restores import back_up, restore
+from tests.system.restores import back_up, forgotten, restore
 from tests.system.teams import VISION, Teams, host_of, with_users
 from tests.system.used_devices import DRIVE, NVME, request_cleaning, unhealthy_devices, with_drives
 from tests.system.volumes import Volume, new
@@ -68,6 +69,28 @@ def test_each_project_returns_to_its_own_drive(tmp_path, model):
         flavor = flavor_of(teams, model)
         first, again, other = (drives_of(teams, flavor, user) for user in ("ana", "ali", "bo"))
         assert (first == again, first | other) == (True, {ADDRESS, SECOND["address"]})
+
+
+@pytest.mark.parametrize(("model", "status"), [("alias", "ACTIVE"), ("placement", "SHUTOFF"), ("profile", "ACTIVE")])
+@pytest.mark.slow
+def test_a_server_that_is_newer_than_the_backup_is_adopted_with_its_own_drive(tmp_path, monkeypatch, model, status):
+    with running(tmp_path, content_of(model, DRIVE, SECOND), with_users(tmp_path)) as cloud:
+        teams = Teams(cloud)
+        flavor = flavor_of(teams, model)
+        with forgotten(cloud):
+            [others] = drives_of(teams, flavor, "bo")
+            guest = Guest(cloud, teams.boot(flavor, "ana")["id"])
+            own = guest.devices
+            if status == "SHUTOFF":
+                guest.do("os-stop")
+        cloud.client.auth = ("admin", "secret")
+        monkeypatch.setenv("JETBRIDGE_USER", "admin")
+        monkeypatch.setenv("JETBRIDGE_PASSWORD", "secret")
+        assert run(["adopt", "--yes", "--url", cloud.url]) == 0
+        assert guest.wait_stable() == status
+        if status == "SHUTOFF":
+            guest.do("os-start")
+        assert (guest.devices, list(unhealthy_devices(cloud))) == (own, [others])
 
 
 def test_the_used_and_the_clean_functions_of_one_drive_share_a_provider(tmp_path):

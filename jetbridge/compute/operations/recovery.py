@@ -35,6 +35,7 @@ def free_disk(host: AgentHost, run: StepRun, waits: power.StopWaits) -> None:
             recovery_check.require_fit(host, run, info)
         devices = devices_of(host, [info]).keys()
         restored_guests.reclaim_devices(host, [info])
+        restored_guests.keep_drives(host, info, run.server)
         power.shut_down_domain(host, run.context, owner, waits, host.shutdown_seconds)
         firmware.save_to_folder(host, owner)
         ownership.undefine_domain(host, run.context, owner)
