@@ -2,6 +2,7 @@
 
 import pytest
 
+from jetbridge.api.jetbridge.network_adoption import adopt_after_upgrade
 from jetbridge.cli.main import run
 from jetbridge.service.host_process import link_state
 from tests.kill.joined import cut
@@ -66,6 +67,25 @@ def test_it_runs_a_job(cloud):
     site = Jobs(cloud)
     assert site.outcome(site.launch_job(site.flavor(GPU), "true", host="old")) == ("succeeded", None)
     delete_all(cloud)
+
+
+def test_the_routed_network_waits_for_its_upgrade_or_for_an_admin(tmp_path_factory, capsys):
+    def output(*command):
+        assert run([*command, "--url", cloud.url]) == 0
+        return " ".join(capsys.readouterr().out.split())
+
+    with mixed_cloud(unpack(PREVIOUS_RELEASE, tmp_path_factory.mktemp("release")), tmp_path_factory) as cloud:
+        assert not cloud.sql("SELECT 1 FROM routed_network")
+        cloud.execute_sql("INSERT INTO pending_adoption (id) VALUES (1)")  # as the upgrade leaves it
+        adopt_after_upgrade(cloud.service.app.state.services)
+        status = output("status")
+        assert "old cannot serve the routed network yet" in status
+        assert "Upgrade Jetbridge on old" in status
+
+        assert "on 2 hosts" in output("network", "adopt")
+        assert "not kept apart" not in output("status")
+        server = cloud.wait(cloud.boot(cloud.flavor("routed", GPU), host="old", networks="auto"), "ACTIVE")
+        assert server["addresses"]["default"][0]["addr"].startswith("10.213.")
 
 
 def test_an_older_agent_is_refused_with_the_fix_and_its_guest_keeps_running(cloud, tmp_path_factory, capsys):
