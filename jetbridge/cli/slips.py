@@ -60,5 +60,5 @@ FOR_EXTRA_ARGUMENT = {
     "jetbridge deadline": "To ask for more time, write --extend 2h.",
     "jetbridge launch": "Give one name. To choose a GPU, write --gpu MODEL. The command of a job follows --.",
     "jetbridge run": "Write -- before the command, as in `jetbridge run train -- python train.py`.",
-    **{f"jetbridge {verb}": "Name one server at a time." for verb in ("stop", "start", "undelete")},
+    **{f"jetbridge {verb}": "Name one server at a time." for verb in ("stop", "start")},
 }

@@ -24,6 +24,7 @@ class Remains:
     login_offer: LoginOffer | None = None
     had_user_data: bool = False
     had_pending_password: bool = False
+    had_volumes: bool = False
 
     @classmethod
     def of(cls, server: Server, nics: tuple[NetworkRequest, ...]) -> Remains:
@@ -31,13 +32,15 @@ class Remains:
         has_password = offer is not None and offer.is_pending and offer.password_hash is not None
         if offer is not None:
             offer = None if has_password and offer.key is None else replace(offer, password_hash=None)
-        return cls(nics, server.tags, offer, bool(server.user_data), has_password)
+        has_volumes = any(not volume.delete_on_termination for volume in server.volumes)
+        return cls(nics, server.tags, offer, bool(server.user_data), has_password, has_volumes)
 
     @property
     def warnings(self) -> list[str]:
         texts = {
             "its user data was erased. What that has set up is on the disk, but a rebuild needs it again": self.had_user_data,
             "its guest had not taken the new password yet. Set that again": self.had_pending_password,
+            "its volumes were detached. Attach them before you start it, or a guest that mounts them may not boot": self.had_volumes,
         }
         return [text for text, applies in texts.items() if applies]
 

@@ -107,7 +107,7 @@ def test_firmware_state_returns_and_volumes_stay_detached(cloud, with_volume):
     volume = Volume.attached_with_marker(guest) if with_volume else None
     deleted(guest)
     assert list(cloud.state.glob("sim/*/swtpm/*")) == []
-    bring_back(guest)
+    assert ("its volumes were detached" in str(bring_back(guest))) == with_volume
     assert (firmware_state(guest), guest.disk.with_name("ephemeral.qcow2").exists()) == (before, True)
     assert volume is None or (volume.status, volume.id in guest.xml) == ("available", False)
     check_attachments(cloud)
@@ -317,6 +317,21 @@ class TestMembers:
         assert site.type("delete", "a", "c", "--forever", "--yes").err.count("for good") == 2
         assert (site.names(), site.cloud.deleted_servers()) == ([], [results[1]["id"]])
         site.type("undelete", "a", code=3)
+
+    def test_a_refused_name_saves_the_others_and_undelete_takes_several_too(self, site):
+        flavor = site.flavor({})
+        first, second = (site.run(flavor, name=name) for name in "ab")
+        site.ok("POST", f"/servers/{second}/action", {"lock": None}, "ana")
+        assert "server b is locked. Nothing was deleted" in site.type("delete", "a", "b", "--yes", code=1).err
+        site.ok("POST", f"/servers/{second}/action", {"unlock": None}, "ana")
+        site.type("delete", "a", "b", "--yes")
+
+        site.run(flavor, name="c", user="ali")
+        refusal = site.type("delete", "c", "a", "--forever", "--yes", user="ali", code=1).err
+        assert ("belongs to ana" in refusal, "will be" in refusal) == (True, False)
+        site.type("undelete", "a", "typo", code=3)
+        site.type("undelete", "a", "b", "--name", "new", code=2)
+        assert [server["id"] for server in json.loads(site.type("undelete", "a", "b", "--json").out)] == [first, second]
 
     @pytest.mark.slow
     def test_the_server_gets_its_address_and_no_more_than_its_security_groups(self, site):

@@ -102,21 +102,28 @@ def _find(client: Client, name: str, *, forever: bool) -> Sequence[ServerView | 
     except CliError as error:
         if error.code != NOT_FOUND or not deleted:
             raise
+        if not deleted[0]["may_undelete"]:
+            whose = f"the deleted server {name} belongs to {deleted[0]['user']}"
+            raise CliError(
+                cell(f"{whose}. Only its owner or an administrator may erase it. Nothing was deleted")
+            ) from None
         return deleted
-    _refuse_colleague(client, server)
+    _require_allowed(client, server)
     if deleted:
         note(f"this is the present server {cell(name)}. To erase the deleted one, give its ID: {deleted[0]['id']}")
     return [server]
 
 
-def _refuse_colleague(client: Client, server: ServerView) -> None:
-    """Refuse before the question, and before any other server is deleted."""
+def _require_allowed(client: Client, server: ServerView) -> None:
+    """Refuse a colleague's or a locked server before the question, and before any other server is deleted."""
     sentence = None
     with suppress(CliError):  # the access rules of a Keystone credential may forbid this request
-        sentence = None if server["is_own"] else client.servers.allowed_actions(server["id"])["sentences"].get("delete")
+        sentence = client.servers.allowed_actions(server["id"])["sentences"].get("delete")
     if sentence and sentence["code"] == "refused.owner":
         owner = f"{server['user']}, in project {server['project']}"
         raise refusal(cell(f"server {server['name']} belongs to {owner}. Nothing was deleted"), sentence)
+    if sentence and sentence["code"] == "refused.locked":
+        raise refusal(cell(f"server {server['name']} is locked. Nothing was deleted"), sentence)
 
 
 def _announce(client: Client, server: ServerView | DeletedServerView, *, forever: bool) -> _Deletion:

@@ -15,14 +15,14 @@ from jetbridge.cli.shared.times import local_time, table_time
 from jetbridge.client.api import Client
 
 if TYPE_CHECKING:
-    from jetbridge.views.deleted_servers import DeletedServerView
+    from jetbridge.views.deleted_servers import DeletedServerView, Undeletion
 
 
 @with_service
 def undelete(
     service: Service,
-    key: Annotated[
-        str | None, typer.Argument(metavar="[NAME]", help="A deleted server of your project, or an id.")
+    keys: Annotated[
+        list[str] | None, typer.Argument(metavar="[NAME]...", help="Deleted servers of your project, or ids.")
     ] = None,
     name: Annotated[str | None, typer.Option(help="A new name, if you have used the old one again.")] = None,
     as_json: Json = False,
@@ -36,29 +36,40 @@ def undelete(
     [bold]Examples[/bold]
 
       jetbridge undelete
-      jetbridge undelete train
+      jetbridge undelete try-1 try-2
       jetbridge undelete train --name train-old
     """
-    if key is None and name is not None:
-        raise CliError("--name needs the deleted server: jetbridge undelete NAME --name NEW", USAGE)
+    if name is not None and len(keys or ()) != 1:
+        raise CliError("--name needs one deleted server: jetbridge undelete NAME --name NEW", USAGE)
     client = service.connect()
-    if key is None:
+    if not keys:
         _list(client.servers.deleted(), as_json)
         return
+    meant = {server["id"]: server for server in (_latest(client, key) for key in keys)}
+    results = [_bring_back(client, server, name, as_json=as_json) for server in meant.values()]
+    if as_json:
+        print_json(results[0] if len(keys) == 1 else results)
+
+
+def _latest(client: Client, key: str) -> DeletedServerView:
     if not (kept := find_deleted(client, key)):
         advice = "`jetbridge undelete` lists those that are"
         raise CliError(f"no deleted server {cell(key)} is kept in your project. {advice}", NOT_FOUND)
     latest, *older = kept
-    result = client.servers.undelete(latest["id"], name=name)
-    for warning in result["warnings"]:
-        warn(cell(warning))
     if older:
-        note(f"this is the one deleted at {local_time(latest['deleted_at'])}. `jetbridge undelete` lists the others")
-    if as_json:
-        print_json(result)
-    else:
-        start = own_servers.command_for("start", result["name"] if latest["is_own"] else result["id"])
+        deleted_at = local_time(latest["deleted_at"])
+        note(f"{cell(key)} means the one deleted at {deleted_at}. `jetbridge undelete` lists the others")
+    return latest
+
+
+def _bring_back(client: Client, server: DeletedServerView, name: str | None, *, as_json: bool) -> Undeletion:
+    result = client.servers.undelete(server["id"], name=name)
+    for warning in result["warnings"]:
+        warn(cell(f"server {result['name']}: {warning}"))
+    if not as_json:
+        start = own_servers.command_for("start", result["name"] if server["is_own"] else result["id"])
         typer.echo(f"Server {cell(result['name'])} is back, and stopped. To use it: {start}")
+    return result
 
 
 def find_deleted(client: Client, key: str) -> list[DeletedServerView]:
