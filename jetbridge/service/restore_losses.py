@@ -13,7 +13,7 @@ from pydantic import AwareDatetime, BaseModel
 
 from jetbridge.files.atomic import replace_file
 
-FILE = "restore-losses.json"
+FILE = "dropped-access.json"
 
 Grants = frozenset[str]
 """As ``backup_grants.read`` names them."""
