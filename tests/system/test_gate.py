@@ -125,6 +125,12 @@ def attach_a_port(team):
     return lambda: team.send("POST", path, body)
 
 
+def undelete_a_server(team):
+    server = team.on("h1", disk=50)
+    team.remove(server)
+    return lambda: team.send("POST", f"/jetbridge/v1/deleted-servers/{server}/undelete", {})
+
+
 GROWTH = {
     "volume-create": create_a_volume,
     "volume-extend": extend_a_volume,
@@ -133,6 +139,7 @@ GROWTH = {
     "grow-disk": grow_a_disk,
     "change-flavor": change_a_flavor,
     "attach": attach_a_port,
+    "undelete": undelete_a_server,
 }
 
 

@@ -47,6 +47,7 @@ def rig(cloud, mode):
     yield rig
     for server in cloud.client.get("/servers").json()["servers"]:
         rig.delete(server["id"])
+    cloud.erase_deleted()  # the next test replaces the host
     check_at_rest(cloud)
     assert set(cloud.statuses()) <= {"available"}
 

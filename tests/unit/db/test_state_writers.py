@@ -58,14 +58,14 @@ def state_writers(source: str) -> Iterator[str]:
             yield getattr(definition, "name", f"line {definition.lineno}")
 
 
-def test_only_the_transition_and_the_creation_of_a_row_write_a_state() -> None:
+def test_only_the_transition_and_the_creation_or_revival_of_a_row_write_a_state() -> None:
     found = {
         f"{path.relative_to(PACKAGE)}: {name}"
         for path in PACKAGE.rglob("*.py")
         if "migrations" not in path.parts and any(state in path.read_text() for state in STATES)
         for name in state_writers(path.read_text())
     }
-    assert found == {"db/servers.py: create", "db/servers.py: transition"}
+    assert found == {"db/servers.py: create", "db/servers.py: revive", "db/servers.py: transition"}
 
 
 def test_the_other_changes_of_a_server_include_no_state() -> None:
