@@ -48,7 +48,7 @@ test-slow: setup-servers
 	$(PYTEST) -n 3 --dist worksteal --slow
 
 # The files of tests/system whose slow tests run in CI.
-SLOW_IN_CI := upgrade released_client simultaneous_requests lost_replies released_agent backups restore pages machine_pages randomised journey separate joined_hosts \
+SLOW_IN_CI := forecast upgrade released_client simultaneous_requests lost_replies released_agent backups restore pages machine_pages randomised journey separate joined_hosts \
 	openstacksdk promises preemption queue_models reservations routed_hosts fleet_size recent_releases \
 	adding_gpus flavor_sizes idle_gpus waiting ending_jobs advice_during_jobs term \
 	job_submissions job_folders reassign namesakes timeline card_errors gpu_layout \
@@ -123,7 +123,7 @@ test-peer: setup-servers setup-peer
 	$(PYTEST) --all tests/peer
 
 # Figures beside Nova's, taken in one run: docs/reference/performance.md.
-BENCHMARKS := commands decisions fit_quality packing queue_policy "queue_policy --team" "queue_policy --sweep" hand_over watchers filter_pass dry_run aggregates server_pages deleted_servers pools numa_fit claim boots "boots --mode placement" "boots --mode vgpu --hosts 10" "boots --mode accelerator --hosts 10" device_boots joined_hosts agent_memory job_folders placement_boot disk_transfer joined_move tunnel routed_host routed_boot prepared_boot export backups backup_io guest_disk "idle_service --servers 200" console timeline open_page
+BENCHMARKS := commands decisions fit_quality packing queue_policy "queue_policy --team" "queue_policy --sweep" hand_over watchers forecast filter_pass dry_run aggregates server_pages deleted_servers pools numa_fit claim boots "boots --mode placement" "boots --mode vgpu --hosts 10" "boots --mode accelerator --hosts 10" device_boots joined_hosts agent_memory job_folders placement_boot disk_transfer joined_move tunnel routed_host routed_boot prepared_boot export backups backup_io guest_disk "idle_service --servers 200" console timeline open_page
 bench: setup-lab setup-console setup-servers setup-peer
 	@for name in $(BENCHMARKS); do echo "== $$name"; $(BIN)/python -m benchmarks.$$name || exit 1; done
 

@@ -14,9 +14,11 @@ import random
 import subprocess
 import sys
 from collections import Counter
+from contextlib import ExitStack
 from dataclasses import replace
 from datetime import datetime, timedelta
 from pathlib import Path
+from statistics import median
 from typing import NamedTuple
 
 from benchmarks.fleets import CELL_MB, CELLS, FLAVOR, Hosts, cell, gpu_pools, gpu_request, request_spec
@@ -106,35 +108,52 @@ def with_usage(state: State, personal: dict[tuple[str, str], float]) -> State:
     return replace(state, usage=usage, personal_usage=personal)
 
 
-def measure(name: str, waiting: int, repeat: int) -> dict[str, float]:
-    states: list[State] = []
+def measure(name: str, waiting: int) -> dict[str, float]:
+    state, dated = busy_state(SITES[name], waiting), []
 
-    def work() -> int:
-        return sum(wait.expected is not None for wait in forecast(states[-1]).values())
+    def work() -> None:
+        dated.append(sum(wait.expected is not None for wait in forecast(state).values()))
 
-    first = cpu_seconds(work, repeat, lambda: states.append(busy_state(SITES[name], waiting)))
-    return {"first_ms": round(1000 * first), "again_ms": round(1000 * cpu_seconds(work, repeat)), "dated": work()}
+    return {"first_ms": 1000 * cpu_seconds(work, 1), "again_ms": 1000 * cpu_seconds(work, 1), "dated": dated[0]}
 
 
-def measure_in(checkout: Path, name: str, waiting: int, repeat: int) -> dict[str, float]:
-    command = [sys.executable, "-P", __file__, name, "--waiting", str(waiting), "--repeat", str(repeat)]
-    output = subprocess.check_output(command, env=os.environ | {"PYTHONPATH": str(checkout)})
-    return json.loads(output)["sites"][name]
+def worker(checkout: Path, waiting: int) -> subprocess.Popen[str]:
+    """Start a process with the checkout's code, which measures each site that it is sent."""
+    command = [sys.executable, "-P", __file__, "--worker", "--waiting", str(waiting)]
+    environment = os.environ | {"PYTHONPATH": str(checkout)}
+    return subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+
+
+def ask(process: subprocess.Popen[str], name: str) -> dict[str, float]:
+    print(name, file=process.stdin, flush=True)
+    return json.loads(process.stdout.readline())
+
+
+def compare(workers: list[subprocess.Popen[str]], name: str, repeat: int) -> dict[str, float]:
+    """Let the checkouts take turns, so that each ratio compares two neighbouring measurements."""
+    rounds = [[ask(each, name) for each in workers] for _ in range(repeat)]
+    figures = {key: round(median(own[key] for own, *_ in rounds)) for key in ("first_ms", "again_ms", "dated")}
+    for kind in ("first", "again") if len(workers) > 1 else ():
+        figures[f"{kind}_ratio"] = round(median(own[f"{kind}_ms"] / other[f"{kind}_ms"] for own, other in rounds), 2)
+    return figures
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("sites", nargs="*", default=list(SITES), help=f"any of {', '.join(SITES)}")
     parser.add_argument("--waiting", type=int, default=1000)
-    parser.add_argument("--repeat", type=int, default=3)
+    parser.add_argument("--repeat", type=int, default=5)
     parser.add_argument("--against", type=Path, metavar="CHECKOUT")
-    options, figures = parser.parse_args(), {}
-    for name in options.sites:
-        figures[name] = measure(name, options.waiting, options.repeat)
-        if options.against:
-            other = measure_in(options.against, name, options.waiting, options.repeat)
-            ratios = {f"{each}_ratio": figures[name][f"{each}_ms"] / other[f"{each}_ms"] for each in ("first", "again")}
-            figures[name] |= {key: round(ratio, 2) for key, ratio in ratios.items()}
+    parser.add_argument("--worker", action="store_true", help=argparse.SUPPRESS)
+    options = parser.parse_args()
+    if options.worker:
+        for line in sys.stdin:
+            print(json.dumps(measure(line.strip(), options.waiting)), flush=True)
+        return
+    with ExitStack() as stack:
+        checkouts = filter(None, (Path(__file__).parents[1], options.against))
+        workers = [stack.enter_context(worker(each, options.waiting)) for each in checkouts]
+        figures = {name: compare(workers, name, options.repeat) for name in options.sites}
     report({"benchmark": "forecast", "waiting": options.waiting, "sites": figures})
 
 

@@ -13,18 +13,18 @@ from functools import cache
 from itertools import chain, count, takewhile
 
 from jetbridge.queueing.fair_share import in_order
-from jetbridge.queueing.state import Account, Payer, Request, Shape, State
+from jetbridge.queueing.state import Payer, Request, Shape, State
 
-HEAD_LENGTHS = (2, 12, 60)
+HEAD_LENGTHS = (1, 12, 24, 100)
 """The order is computed for so many requests at first, and for the whole queue only if a pass reads further."""
 
 
 class Backlog:
-    """``requests`` are by server, oldest first. ``sorted_requests`` counts those that were ordered, as a measure of work."""
+    """``requests`` are by server, oldest first. ``work`` counts the requests and the holders of each order."""
 
     def __init__(self, state: State) -> None:
         self.requests: dict[str, Request] = {}
-        self.sorted_requests = 0
+        self.work = 0
         self._rules = state.rules
         self._named = {*(each.server for each in state.holders), *(each.server for each in state.reservations)}
         self._numbers: dict[str, int] = {}  # by server: its rank among requests of the same time
@@ -32,7 +32,7 @@ class Backlog:
         self._by_owner: dict[Payer, dict[str, Request]] = {}
         self._by_kind: dict[Hashable, dict[str, Request]] = {}
         self._heads: dict[Payer, dict[int, list[Request]]] = {}
-        self._leading: dict[int, set[Account]] = {}  # the accounts of the last result of ``first``, by its length
+        self._offered: dict[int, dict[Payer, int]] = {}  # by length: how many of each person to order first
         self._shortest: dict[Hashable, Request] = {}
         self._protected: dict[str, Request] = {}
         self._pool_numbers: dict[Hashable, int] = {}
@@ -94,45 +94,43 @@ class Backlog:
         return sorted(self._shortest.values(), key=lambda each: each.length)
 
     def first(self, state: State, length: int) -> list[Request]:
-        """Return the first requests in the order of the queue.
+        """Return the first requests in the order of the queue."""
+        wanted = min((each for each in HEAD_LENGTHS if each >= length), default=len(self.requests))
+        if wanted >= len(self.requests):
+            return self._in_order(state, self.requests.values())[:length]
+        if self._have_tie(state):
+            heads = (self._oldest(payer, wanted) for payer in self._by_owner)
+            return self._in_order(state, chain.from_iterable(heads))[:length]
+        return self._first_of_few(state, wanted)[:length]
 
-        A project whose oldest requests are not among them has no other there, so only the leading projects count in full.
-        """
-        if length >= len(self.requests):
-            return self._in_order(state, self.requests.values())
-        leading = self._leading.get(length, set())
+    def _first_of_few(self, state: State, length: int) -> list[Request]:
+        """Order a few requests of each person. One who has a request to spare has no further one among the first."""
+        offered = self._offered.get(length, {})
         while True:
-            heads = (self._oldest(owner, length if owner[0] in leading else 1) for owner in self._by_owner)
+            heads = (self._oldest(payer, offered.get(payer, 1)) for payer in self._by_owner)
             first = self._in_order(state, chain.from_iterable(heads))[:length]
-            accounts = {each.account for each in first}
-            if accounts <= leading:
-                self._leading[length] = accounts
+            taken = Counter(each.payer for each in first if each.protected is None)
+            short = [payer for payer, places in taken.items() if offered.get(payer, 1) <= min(places, length - 1)]
+            if not short:
+                self._offered[length] = {payer: min(places + 2, length) for payer, places in taken.items()}
                 return first
-            leading = leading | self._enough_accounts(first, length, leading)
+            offered = offered | {payer: min(3 * taken[payer], length) for payer in short}
 
-    def _enough_accounts(self, first: list[Request], length: int, leading: set[Account]) -> set[Account]:
-        """Return the first projects that could fill this many places, and at least one that is not yet leading."""
-        sizes, accounts = Counter[Account](), set[Account]()
-        for (account, _), requests in self._by_owner.items():
-            sizes[account] += len(requests)
-        for request in first:
-            accounts.add(request.account)
-            if not accounts <= leading and sum(sizes[account] for account in accounts) >= length:
-                break
-        return accounts
+    def _have_tie(self, state: State) -> bool:
+        """Return whether projects have used equally much. Their places then alternate by the age of all their requests."""
+        accounts = {account for account, _ in self._by_owner}
+        return len({state.usage.get(account, 0) for account in accounts}) < len(accounts)
 
     def up_to(self, state: State, submitted: datetime) -> list[Request]:
         """Return at least the requests that are not newer than this time, in the order of the queue."""
-        accounts = {account for account, _ in self._by_owner}
-        have_tie = len({state.usage.get(account, 0) for account in accounts}) < len(accounts)
-        if have_tie:  # the places of these projects alternate, so their newer requests count too
+        if self._have_tie(state):
             return self.first(state, len(self.requests))
         older = takewhile(lambda each: each.submitted <= submitted, self.requests.values())
         return self._in_order(state, chain(older, *(self._oldest(owner, 1) for owner in self._by_owner)))
 
     def _in_order(self, state: State, requests: Iterable[Request]) -> list[Request]:
         chosen = {each.server: each for each in requests} | self._protected
-        self.sorted_requests += len(chosen)
+        self.work += len(chosen) + len(state.holders)
         return in_order(state, (chosen[server] for server in sorted(chosen, key=self._numbers.__getitem__)))
 
     def _oldest(self, owner: Payer, length: int) -> list[Request]:

@@ -16,6 +16,7 @@ from typing import NamedTuple
 from jetbridge.queueing.backlog import Backlog
 from jetbridge.queueing.decisions import Place, Preemption, Start, Turn
 from jetbridge.queueing.entries import UNDATED
+from jetbridge.queueing.fair_share import in_order
 from jetbridge.queueing.future import Future
 from jetbridge.queueing.idle import idle_victims
 from jetbridge.queueing.open_hosts import OpenHosts
@@ -28,8 +29,8 @@ from jetbridge.queueing.timetable import Timetable
 MAX_TURNS = 200
 """Later requests have no expected start."""
 
-MAX_WORK = 130_000
-"""Nor have those that take more work to reach. The unit is about the cost of putting one request in order."""
+MAX_WORK, MAX_WORK_PER_HOST = 105_000, 3_000
+"""Nor have those that take more work than both to reach. The unit is half the cost of putting one request in order."""
 
 HORIZON = timedelta(weeks=52)
 """Usage alone can change the order. After the last known change of the hosts, it is followed for so long."""
@@ -47,12 +48,13 @@ def outlook(state: State, only: str | None = None) -> Outlook:
 
     A request whose wait ends before its turn delays nobody. It gets the turn that it would have if all waited longer.
     """
-    first = _Run(state, {only} if only else {each.server for each in state.waiting}, MAX_WORK)
+    max_work = max(MAX_WORK, MAX_WORK_PER_HOST * len(state.hosts))
+    first = _Run(state, {only} if only else {each.server for each in state.waiting}, max_work)
     first.run()
     turns = first.turns
     if lapsed := [server for server in first.lapsed if only in (None, server)]:
         waiting = [each._replace(patience=inf) for each in state.waiting]
-        patient = _Run(replace(state, waiting=waiting), lapsed, MAX_WORK - first.work)
+        patient = _Run(replace(state, waiting=waiting), lapsed, max_work - first.work)
         patient.run()
         for server in lapsed:
             if server in patient.turns and patient.turns[server].start >= first.lapsed[server]:
@@ -87,7 +89,7 @@ class _Run:
 
     @property
     def work(self) -> int:
-        return self._work + self._backlog.sorted_requests
+        return self._work + 2 * self._backlog.work
 
     def run(self) -> None:
         while self.work < self._max_work:
@@ -135,7 +137,7 @@ class _Run:
             self._start(start, planner.table)
         self.last = self._future.state()
         self._open_hosts.update(self._future)
-        return not is_final or self._is_reordered(self.last)
+        return not is_final or self._head(self.last) != self._deciding
 
     def _preempt(self, preemptions: Sequence[Preemption]) -> bool:
         self._preempted.update(victim for each in preemptions for victim in each.victims)
@@ -221,18 +223,30 @@ class _Run:
         """Return the first of the scheduler's regular passes at which usage has changed the deciding part of the order."""
         now, step = self._future.now, timedelta(seconds=REVIEW_SECONDS)
 
+        def state_at(passes: int) -> State:
+            return self._future.state(min(now + passes * step, latest))
+
         def differs(passes: int) -> bool:
-            return self._is_reordered(self._future.state(min(now + passes * step, latest)))
+            return passes > 0 and self._head(state_at(passes)) != self._deciding
+
+        def rivals_differ(passes: int) -> bool:
+            self._work += _state_work(state := state_at(passes)) + 2 * len(rivals)
+            return [each.server for each in in_order(state, rivals)][: len(self._deciding)] != self._deciding
 
         last = ceil((latest - now) / step)
-        if not self._deciding or last < 1 or not differs(last):
+        if not self._deciding or last < 1 or (head := self._head(state_at(last))) == self._deciding:
             return None
-        return min(now + step * bisect_left(range(last), True, lo=1, key=differs), latest)
+        # The requests that are first before and after nearly always suffice to find the time, at a tenth of the cost.
+        rivals = [self._backlog.requests[server] for server in dict.fromkeys(self._deciding + head)]
+        passes = bisect_left(range(last), True, lo=1, key=rivals_differ)
+        if not differs(passes) or differs(passes - 1):
+            passes = bisect_left(range(last), True, lo=1, key=differs)
+        return min(now + passes * step, latest)
 
-    def _is_reordered(self, state: State) -> bool:
+    def _head(self, state: State) -> list[str]:
+        """Return the first servers of the order in this state, as many as decided the last pass."""
         self._work += _state_work(state)
-        first = self._backlog.first(state, len(self._deciding)) if self._deciding else ()
-        return [each.server for each in first] != self._deciding
+        return [each.server for each in self._backlog.first(state, len(self._deciding))] if self._deciding else []
 
     def _next_expiry(self) -> datetime | None:
         while self._expiring and self._expiring[-1] not in self._expiries:
@@ -282,12 +296,12 @@ class _Run:
 
 
 def _state_work(state: State) -> int:
-    return 10 + (len(state.holders) + len(state.personal_usage)) // 2
+    return 10 + len(state.holders) + len(state.personal_usage)
 
 
 def _pass_work(planner: Planner) -> int:
     """Return the work of a pass, apart from its order. ``benchmarks/forecast.py`` shows the effect of these weights."""
     state = planner.state
-    calendars = 80 + len(state.holders) + 60 * len(list(planner.table.all_slots()))
-    promises = (120 + 3 * len(state.hosts)) * len(planner.promises)
-    return _state_work(state) + calendars + 400 * len(planner.starts) + promises + len(planner.held_back)
+    calendars = 80 + 2 * len(state.holders) + 60 * len(list(planner.table.all_slots()))
+    promises = (100 + 19 * len(state.hosts)) * len(planner.promises)
+    return _state_work(state) + calendars + 220 * len(planner.starts) + promises + len(planner.held_back)
