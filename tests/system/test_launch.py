@@ -99,7 +99,9 @@ def test_gpus_vgpus_and_other_devices_of_several_hosts(launch, tmp_path, capsys,
     assert [each["name"] for each in recipes.pop("GRID V100-8Q")] == ["gpu-driver"]  # it only checks a vGPU
     assert [each["name"] for each in recipes.popitem()[1]] == ["gpu-driver"]  # AMD's driver needs no licence
     site.launch("data", "--flavor", with_drive)
-    assert "the data on its drive" in site.type("delete", "data", code=2).err
+    question = " ".join(site.type("delete", "data", code=2).err.split())
+    assert "the data on its drive" in question
+    assert "Only a host's cleaner erases a drive" in question
 
 
 def test_the_commands_know_the_event_of_a_move():

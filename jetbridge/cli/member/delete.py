@@ -152,6 +152,7 @@ def _announce(client: Client, server: ServerView | DeletedServerView, *, forever
         watch.tell(f"There is no way back, because {reason}.")
     if deletion.staying:
         watch.tell(f"This stays: {', '.join(deletion.staying)}.")
+    _tell_of_drives(server)
     _name_owners_of_volumes(client, server["id"])
     return deletion
 
@@ -174,6 +175,13 @@ def _carry_out(client: Client, deletion: _Deletion, *, forever: bool) -> dict[st
         "kept": deletion.staying,
         "undelete_until": kept[0]["kept_until"] if kept else None,
     }
+
+
+def _tell_of_drives(server: ServerView) -> None:
+    if any(device["is_drive"] for device in server["devices"]):
+        watch.tell(
+            "Only a host's cleaner erases a drive. Without one, it stays with this project until an admin cleans it."
+        )
 
 
 def _name_owners_of_volumes(client: Client, uuid: str) -> None:
