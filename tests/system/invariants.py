@@ -136,8 +136,9 @@ def _check_groups(tables: Tables) -> None:
 def _is_companion(device: Row, requests: str) -> bool:
     """Return whether this is a GPU's companion function or an NVSwitch that no request names."""
     companion = json.loads(device["wiring"] or "{}").get("primary")
-    nvswitch = json.loads(device["extra_info"]).get("class") == "0x068000"
-    return bool(companion or nvswitch) and f'"{device["product_id"]}"' not in requests
+    pci_class = json.loads(device["extra_info"]).get("class")
+    is_lost_audio = device["condition"] == "lost" and pci_class == "0x040300"  # a lost function has no wiring
+    return bool(companion or is_lost_audio or pci_class == "0x068000") and f'"{device["product_id"]}"' not in requests
 
 
 def _awaits_only_jobs(operation: Row) -> bool:

@@ -109,6 +109,8 @@ def test_the_command_prints_csv(history, capsys):
     "name", ["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", '="a","b"', "007", "1e5", "3/4", "TRUE"]
 )
 def test_a_csv_cell_stays_text(name, capsys):
-    write_csv({"by": ["server"], "rows": [{"server": name, "device_hours": 1.5}]})
+    write_csv(
+        {"by": ["server"], "rows": [{"server": name, "device_hours": 1.5, "busy_hours": None, "measured_hours": 0}]}
+    )
     _, (text, hours, _, _) = csv.reader(capsys.readouterr().out.splitlines())
     assert (text[0], text[1:].strip(), hours) == ("'", name.strip(), "1.5")
