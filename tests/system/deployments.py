@@ -12,7 +12,7 @@ OWN_DEPLOYMENT = {
     *("test_joined_scale", "test_joining", "test_lost_controller", "test_lying_host", "test_released_agent"),
     *("test_separate", "test_separate_auth", "test_several_apis"),
     *("test_adding_gpus", "test_boot_kill", "test_machine_pages", "test_pages", "test_remote_access", "test_stop"),
-    *("test_recent_releases", "test_upgrade", "test_upgraded_operations"),
+    *("test_network_upgrade", "test_recent_releases", "test_upgrade", "test_upgraded_operations"),
 }
 """These files start the deployment that they test, so they would run the same again."""
 

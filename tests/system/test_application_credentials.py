@@ -260,7 +260,8 @@ def test_a_restore_revives_no_ended_credential_and_keeps_the_others(tmp_path, ca
         assert "application credentials work again" in capsys.readouterr().out
 
 
-def test_a_credential_deletes_its_users_server_but_not_a_colleagues(teams):
+def test_a_credential_deletes_its_users_server_but_not_a_colleagues(launch, tmp_path):
+    teams = Teams(launch(FLEET, with_users(tmp_path)))
     flavor = teams.cloud.flavor("deletable", {})
     own, colleagues = (teams.boot(flavor, user)["id"] for user in ("ana", "ali"))
     program = Program(teams.cloud, "ana", "secret", name="cleaner")

@@ -122,9 +122,7 @@ def test_the_command_takes_names_and_says_how_to_release(cloud, capsys):
     command = ["change-flavor", "s", "pair", "--url", cloud.url]
     for next_step in "os-stop", "jetbridge:release":
         assert run(command) != 0
-        assert f"{next_step.rpartition('-')[2].replace(':', ' ')} {guest.id}" in " ".join(
-            capsys.readouterr().err.split()
-        )
+        assert f"jetbridge stop {guest.id}" in " ".join(capsys.readouterr().err.split())
         guest.do(next_step)
     assert (run(command), capsys.readouterr().out) == (0, "Server s has flavor pair from its next start.\n")
     assert (

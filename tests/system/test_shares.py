@@ -84,7 +84,13 @@ def test_a_member_lists_only_the_shares_of_the_project_and_no_path(teams, capsys
         ["set", "read-only", "/shares/set"],
     ]
     assert teams.ok("GET", "/jetbridge/v1/shares", user="bo")["shares"] == [
-        {"name": "set", "writable": False, "description": "<b>Images</b>", "mount_point": "/shares/set"}
+        {
+            "name": "set",
+            "writable": False,
+            "description": "<b>Images</b>",
+            "mount_point": "/shares/set",
+            "ties_server": False,
+        }
     ]
 
 

@@ -190,7 +190,10 @@ def _require_space(conn: Connection, claim: Claim, spec: RequestSpec) -> None:
     try:
         gate.require_disk(conn, claim.host, size_gb)
     except Promised as error:
-        raise Conflict(refusal) from error
+        raise Promised(
+            f"The {size_gb} GiB of disk of server {claim.server.display_name} are promised to a reservation or to a"
+            " waiting request. Retry later."
+        ) from error
 
 
 def _group_ids(call: Call, project: str) -> set[str]:
