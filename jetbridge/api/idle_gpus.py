@@ -25,6 +25,7 @@ from jetbridge.model.server import Server, VmState
 from jetbridge.reasons import some
 from jetbridge.rpc.replies import FreeDevices
 from jetbridge.sentences import Sentence
+from jetbridge.steps import turns
 
 logger = logging.getLogger(__name__)
 
@@ -65,8 +66,23 @@ def find(services: ApiServices, wanted_before: Mapping[str, datetime] | None = N
         idle = _without_cards(of_model, recent)
         if idle and (findings.wanted_since[model] <= cutoff or model in announced):
             findings.stopped[model] = _stopped_on_full_hosts(services, idle)
-            findings.sentences[model] = _sentence(model, idle, requests, findings.stopped[model])
+            first = _with_tie(services, min(idle, key=_urgency))
+            findings.sentences[model] = _sentence(model, first, idle, requests, findings.stopped[model])
     return findings
+
+
+def _urgency(free: FreeDevices) -> tuple[bool, str, str]:
+    return free["rule"] in _ORDINARY_RULES, free["since"], free["host"]
+
+
+def _with_tie(services: ApiServices, free: FreeDevices) -> FreeDevices:
+    """Add why a waiting server cannot move to the free GPU, such as a writable share."""
+    if free["rule"] != "host.other":
+        return free
+    with services.database.read() as conn:
+        server = servers.get(conn, free["server"], deleted_too=True)
+        tie = turns.why_stay(conn, server, services.settings) if server.is_released else None
+    return {**free, "reason": f"{free['reason']}, because {tie}"} if tie else free
 
 
 def _stopped_on_full_hosts(services: ApiServices, idle: Sequence[FreeDevices]) -> list[Server]:
@@ -122,9 +138,12 @@ def _without_cards(found: Sequence[FreeDevices], cards: set[tuple[str, str]]) ->
 
 
 def _sentence(
-    model: str, idle: Sequence[FreeDevices], requests: Mapping[str, queue.QueuedRequest], stopped: Sequence[Server]
+    model: str,
+    first: FreeDevices,
+    idle: Sequence[FreeDevices],
+    requests: Mapping[str, queue.QueuedRequest],
+    stopped: Sequence[Server],
 ) -> Sentence:
-    first = min(idle, key=lambda each: (each["rule"] in _ORDINARY_RULES, each["since"], each["host"]))
     cards = {(each["host"], address): count for each in idle for address, count in each["free"].items()}
     count, others = sum(cards.values()), {host for host, _ in cards} - {first["host"]}
     in_the_way = [server.display_name for server in stopped if server.host == first["host"]]

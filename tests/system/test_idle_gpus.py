@@ -70,6 +70,21 @@ def test_finished_servers_that_fill_the_disk_are_named_and_their_owners_are_told
 
 
 @pytest.mark.slow
+def test_the_share_that_keeps_a_server_from_a_free_card_is_named(launch, tmp_path):
+    share = {"share_results": {"path": "/data/results", "projects": "*", "writable": True}}
+    hosts = fleet(*(host(name, [gpu(1)], config=share) for name in ("h1", "h2")))
+    site = Jobs(launch(hosts, reservation_settings(tmp_path)))
+    flavor = site.flavor(gpus(1) | WAIT)
+    tied = site.stopped(flavor, "admin", host="h1", hints={"share": "results"})
+    site.run(flavor, "admin", host="h1")
+    site.act(tied, "os-start")
+    site.wait_queued(tied)
+    site.pass_time(minutes=16)
+    [fault] = idle(site)
+    assert "only on host h1, because it has the writable share results" in fault["detail"]
+
+
+@pytest.mark.slow
 def test_a_new_card_has_its_own_quarter_of_an_hour(start):
     site = start(fleet(host("h1", [gpu(1)])))
     flavor = site.flavor(gpus(1) | WAIT, **HALF)
