@@ -200,6 +200,10 @@ class DropDuration(OneServer):
     by_admin: bool
 
 
+class SetOwnLimit(OneServer):
+    seconds: int | None
+
+
 class CheckMove(OneServer):
     spec: dict[str, Any]
     exclude_hosts: list[str]
@@ -283,6 +287,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "audit_promises": Method(Empty, replies.Audit),
         "extend_time_limit": Method(ExtendTimeLimit),
         "drop_duration": Method(DropDuration),
+        "set_own_limit": Method(SetOwnLimit),
         "describe_filters": Method(Empty, replies.Filters),
     },
     "compute": {

@@ -142,6 +142,7 @@ class SchedulerManager:
             "audit_promises": self.handle_audit_promises,
             "extend_time_limit": partial(extensions.extend, self._reader),
             "drop_duration": partial(extensions.drop_duration, self._reader),
+            "set_own_limit": partial(extensions.set_own_limit, self._reader),
             "count_capacity": self.handle_count_capacity,
         }
 

@@ -206,6 +206,43 @@ def test_a_server_that_has_kept_its_gpus_counts_from_now_and_its_start_only_shor
     assert site.minutes_left(server) == 180
 
 
+def test_an_admins_longer_limit_is_refused_only_if_it_breaks_a_promise(site):
+    server = site.run(site.flavor(gpus(1) | RELEASE | limit("8h")))
+    site.reserve(site.two, "bo", start=in_hours(72))
+    site.set_limit(server, "2d")
+    assert site.minutes_left(server) == 48 * 60
+
+    refused = site.send("PUT", f"/jetbridge/v1/servers/{server}/deadline", {"limit": "7d"})
+    assert (refused.status_code, "Give a limit that ends by then" in refused.text) == (409, True)
+    assert (site.minutes_left(server), site.deadline(server)["own_limit_seconds"]) == (48 * 60, 48 * 3600)
+
+    site.set_limit(server, "1h")
+    site.set_limit(server, None)
+    assert (site.minutes_left(server), site.deadline(server)["own_limit_seconds"]) == (8 * 60, None)
+
+
+def test_an_admins_limit_may_outlast_the_reservation_that_ends_the_turn(site):
+    flavor = site.flavor(gpus(2) | RELEASE | limit("1h"))
+    reservation = site.reserve(flavor, start="now")
+    server = site.run(flavor)
+    waiting = site.join(site.two, "bo", hints=WAIT)
+    site.set_limit(server, "7d")
+    start = parse_time(site.listed()[waiting]["expected_start"])
+    assert timedelta() <= start - parse_time(reservation["end"]) < timedelta(minutes=5)
+
+
+def test_a_limit_beyond_a_stated_duration_is_set_and_removed_while_others_wait(site, output):
+    flavor = site.flavor(gpus(2) | RELEASE | limit("8h"))
+    server = site.run_for("2h", flavor)
+    waiting = site.launch_for("1h", flavor, WAIT).json()["server"]["id"]
+    site.wait_queued(waiting)
+    for own_limit in ("7d", None, "1d", None):
+        site.set_limit(server, own_limit)
+        assert site.minutes_left(server) == 120
+    site.set_limit(waiting, "3d")
+    assert "its limit of 3d starts when it next gets its devices" in " ".join(output("deadline", waiting).split())
+
+
 @pytest.mark.slow
 def test_a_duration_ends_with_a_shelve_or_a_cancelled_wait(site):
     server = site.run_for("1h")

@@ -15,12 +15,12 @@ from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
-from jetbridge.db import actions, choices, queue, reservation_members, reservations, servers, time_limits
+from jetbridge.db import choices, queue, reservation_members, reservations, servers, time_limits
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError
 from jetbridge.model.refusals import name_in_commands
-from jetbridge.model.server import Footprint, Server, TaskState, VmState
+from jetbridge.model.server import Server, TaskState
 from jetbridge.model.time_limit import (
     DURATION_SYNTAX,
     MAX_KEY,
@@ -29,13 +29,12 @@ from jetbridge.model.time_limit import (
     admins_limit,
     format_duration,
     has_limit,
-    limit_seconds,
     parse_duration,
 )
-from jetbridge.steps import notice_events
+from jetbridge.steps import notice_events, own_limits
 from jetbridge.steps.admission import reservation_end
 from jetbridge.steps.evictions import shelves_at_deadline
-from jetbridge.steps.stop_warnings import holds_gpus, warn_of_time_limit
+from jetbridge.steps.stop_warnings import holds_gpus
 from jetbridge.views.deadlines import DeadlineList, DeadlineView
 
 EXTEND = "jetbridge:servers:extend"
@@ -119,55 +118,21 @@ def set_limit(key: str, body: OwnLimit, call: ComputeCall) -> DeadlineView:
     if body.limit is not None and seconds is None:
         raise Invalid(f"Invalid limit {body.limit!r}: write {DURATION_SYNTAX}.")
 
-    def write(conn: Connection) -> DeadlineView:
+    def write(conn: Connection) -> bool:
+        """Return False if the turn would get longer while others may count on its end. The scheduler decides that."""
         server, now = find(call, uuid, conn), utcnow()
-        timer = _with_own_limit(conn, server, seconds, now)
-        servers.update(conn, uuid, time_limit_seconds=seconds)
-        if timer is None:
-            time_limits.end(conn, uuid)
-        else:
-            time_limits.save_with_stated(conn, uuid, timer)
-        server = servers.get(conn, uuid)
-        warn_of_time_limit(conn, server, now)
-        notice_events.record_action(conn, context, server, "set_time_limit")
-        text = f"set a time limit of {format_duration(seconds)}" if seconds else "removed the server's own time limit"
-        actions.set_message(conn, uuid, context.request_id, f"An administrator {text}.")
-        return _read_view(conn, server, timer)
+        change = own_limits.plan(conn, server, seconds, now)
+        if change.is_longer and queue.has_promises(conn, now):
+            return False
+        own_limits.store(conn, context, change, now)
+        return True
 
-    return call.services.database.write(write)
-
-
-def _with_own_limit(conn: Connection, server: Server, seconds: int | None, now: datetime) -> Timer | None:
-    """Return the server's timer under a new limit. A later deadline than before needs the scheduler, as an extension."""
-    has_no_devices = server.vm_state in (VmState.BUILDING, VmState.SHELVED_OFFLOADED) or server.is_released
-    if server.task_state is not None and not has_no_devices:
-        raise Conflict(f"Server {server.display_name} is {server.task_state}. Retry when that has ended.")
-    if server.host is None or server.footprint is not Footprint.FULL:
-        return None
-    old = time_limits.of_server(conn, server) if has_limit(server) else None
-    new = _replacing(old, server, seconds, now)
-    before, after = (timer.deadline(server.flavor) if timer else None for timer in (old, new))
-    if before and (after is None or after > before) and queue.has_promises(conn, now):
-        raise Conflict(
-            f"After {timestamp(before)}, the resources of server {server.display_name} may be promised to the queue or a"
-            " reservation. Extend its deadline instead, or change its limit while it is released."
-        )
-    return new
-
-
-def _replacing(old: Timer | None, server: Server, own_limit: int | None, now: datetime) -> Timer | None:
-    """Return the timer under another limit of the server's own. A stated duration keeps its end."""
-    if own_limit is not None:
-        return Timer(now, own_limit=own_limit).stating(old.stated_deadline if old else None)
-    if old is None or not (old.stated or limit_seconds(server.flavor)):
-        return None
-    new = replace(old, own_limit=None)
-    before, after = old.admins_deadline(server.flavor), new.admins_deadline(server.flavor)
-    if before is None or after is None or after >= before:
-        return new
-    # The flavor's shorter limit may have passed already. It counts from now, so that the owner is warned.
-    restarted = replace(new, started_at=min(now, old.started_at + (before - after)))
-    return restarted.stating(old.stated_deadline)
+    if not call.services.database.write(write):
+        payload = {"server_uuid": uuid, "seconds": seconds}
+        call.services.bus.call(context, "scheduler", "set_own_limit", payload, source="api")
+    with call.services.database.read() as conn:
+        server = find(call, uuid, conn)
+        return _read_view(conn, server, time_limits.of_server(conn, server))
 
 
 def _extend(call: Call, uuid: str, seconds: int) -> DeadlineView:

@@ -91,6 +91,7 @@ def deadline(
         print_json(view)
     elif view["deadline"] is None and view["duration_seconds"]:  # the turn has not begun
         _print_requested(client, view)
+        _print_notes(view, argument)
     else:
         _print_table(client, [view], empty=f"no time limit is running for server {server}")
         _print_notes(view, argument)

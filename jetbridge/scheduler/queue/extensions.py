@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from jetbridge.db import queue_inputs, reservation_members, servers, time_limits
+from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.reservation_members import Membership
 from jetbridge.errors import Conflict, JetbridgeError
@@ -20,7 +21,7 @@ from jetbridge.queueing.policy import latest_end, latest_stated_end
 from jetbridge.rpc import payloads, replies
 from jetbridge.scheduler.queue.reader import RELEASING_OPERATIONS, StateReader
 from jetbridge.scheduler.queue.view import QueueView
-from jetbridge.steps import notice_events
+from jetbridge.steps import notice_events, own_limits
 
 
 def extend(reader: StateReader, context: RequestContext, payload: payloads.ExtendTimeLimit) -> replies.Done:
@@ -34,6 +35,13 @@ def drop_duration(reader: StateReader, context: RequestContext, payload: payload
     """Remove a running server's stated duration. Raises ``Conflict``."""
     reader.read()
     reader.locked(partial(_drop_duration, context, payload))
+    return {}
+
+
+def set_own_limit(reader: StateReader, context: RequestContext, payload: payloads.SetOwnLimit) -> replies.Done:
+    """Set or remove a server's own time limit. Raises ``Conflict``."""
+    reader.read()
+    reader.locked(partial(_set_own_limit, context, payload))
     return {}
 
 
@@ -65,6 +73,21 @@ def _drop_duration(context: RequestContext, payload: payloads.DropDuration, conn
         if min(filter(None, other_ends), default=datetime.max) > latest:
             raise _promised(refused, view, deadline, latest)
     _store(conn, context, server, timer.stating(None), "set_duration")
+
+
+def _set_own_limit(context: RequestContext, payload: payloads.SetOwnLimit, conn: Connection, view: QueueView) -> None:
+    server, now = servers.get(conn, payload["server_uuid"]), utcnow()
+    change = own_limits.plan(conn, server, payload["seconds"], now)
+    if change.is_longer and (latest := latest_end(view.state, server.uuid)) is not None:
+        member = _membership(conn, view, server)
+        ends = change.deadline, member.until if member else None
+        if min(filter(None, ends), default=datetime.max) > latest:
+            raise Conflict(
+                f"Cannot change the time limit of server {server.display_name}: after"
+                f" {max(latest, now):%Y-%m-%dT%H:%M:%SZ}, its resources are promised to the queue or a reservation."
+                " Give a limit that ends by then, or change it when this turn is over."
+            )
+    own_limits.store(conn, context, change, now)
 
 
 def _running_timer(conn: Connection, server: Server, refused: str) -> tuple[Timer, datetime]:
