@@ -299,7 +299,7 @@ def test_the_commands_list_types_and_vgpus_with_their_servers(
     assert (mine["uuid"], mine["parent"], mine["type"], mine["instance_uuid"]) == (uuid, card, kind, server["id"])
     assert run(["vgpu", "list", "--host", "two"]) == 0
     [line] = [line for line in capsys.readouterr().out.splitlines() if uuid in line]
-    assert line.split() == [uuid, "two", card, kind, "ready", "s"]
+    assert line.split() == [uuid, "two", card, kind, "ready", "s", "admin"]
     assert run(["vgpu", "types", "--host", "nowhere"]) == 3
     capsys.readouterr()
     [[shown]] = [one["vgpus"] for one in json_output("servers") if one["id"] == server["id"]]

@@ -188,6 +188,6 @@ def _warn_of_limits(result: QuotaList) -> None:
             warn(f"no host reports a device of class {row['resource']}: check the name")
     for request in result["waiting_over_limit"]:
         warn(
-            f"server {cell(request['name'])} of project {cell(request['project'])} waits in the queue, and will start"
+            f"server {cell(request['name'])} of project {cell(request['project'])} waits in the queue, and can start"
             f" beyond the limit. `jetbridge stop {request['id']}` cancels its wait"
         )
