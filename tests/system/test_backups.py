@@ -65,7 +65,7 @@ def test_a_backup_from_before_a_move_is_restored_for_the_present_owner(nightly):
 
 @pytest.mark.slow
 def test_an_admin_imports_a_file_into_a_project_and_its_quota(nightly, tmp_path):
-    nightly.client("export", nightly.boot("vm").id, file := tmp_path / "vm.tar")
+    nightly.client("export", nightly.boot("vm").id, file := tmp_path / "vm.tar", "--yes")
     assert "could not be found" in nightly.client("import", file, "--project", "vison", code=3)
     assert "Policy" in nightly.client("import", file, "--project", "vision", user="bo", code=1)
     copy = nightly.client("import", file, "--project", "vision", "--json")
