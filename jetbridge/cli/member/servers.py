@@ -93,7 +93,7 @@ def servers(service: Service, as_json: Json = False) -> None:
 
 
 def _task(server: ServerView) -> str | None:
-    if is_waiting(server):
+    if is_waiting(server) and server["copy"] is None:
         return None
     done = f"{server['progress']}%"
     notes: dict[CopyState | None, str] = {
