@@ -81,6 +81,7 @@ def cloud(cloud_with_passwords):
     for server in cloud_with_passwords.client.get("/servers", params={"all_tenants": 1}).json()["servers"]:
         cloud_with_passwords.client.delete(f"/servers/{server['id']}")
         cloud_with_passwords.wait_gone(server["id"])
+    cloud_with_passwords.erase_deleted()
     cloud_with_passwords.execute_sql("DELETE FROM notices")  # of these deletes
 
 

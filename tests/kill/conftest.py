@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from jetbridge.client import lost_replies, polling
 from tests.kill.joined import Fault, KillableJoinedCloud
 from tests.system.child import KillableCloud
 
@@ -30,6 +31,13 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         for turn, cases in enumerate(cases_by_fault.values()):
             for item in cases[turn :: len(Fault)] or cases[-1:]:
                 item.add_marker("release")
+
+
+@pytest.fixture(autouse=True)
+def impatient_commands(monkeypatch):
+    """A command waits for a killed service to return, and these tests start it only after the command has ended."""
+    monkeypatch.setattr(polling, "OUTAGE_SECONDS", 0.5)
+    monkeypatch.setattr(lost_replies, "RECONNECT_SECONDS", 0.5)
 
 
 @pytest.fixture(params=["direct", *Fault])
