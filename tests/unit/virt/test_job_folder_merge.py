@@ -169,11 +169,11 @@ def test_a_tracked_package_leaves_although_git_then_ignores_its_folder(laptop, s
 
 
 def test_a_folder_that_a_container_has_left_does_not_fail_the_copy(laptop, server, tmp_path):
-    """In a user namespace, root too cannot move a read-only folder."""
+    """Without its capabilities, root too cannot move a read-only folder."""
 
     def copy_as_member(**options):
         (tmp_path / "archive").write_bytes(b64decode(pack(laptop, **options).folder.archive))
-        member = ["unshare", "--user"] if os.geteuid() == 0 else []
+        member = ["setpriv", "--bounding-set=-all", "--inh-caps=-all"] if os.geteuid() == 0 else []
         command = [*member, sys.executable, "-I", job_unpack.__file__, tmp_path / "archive", server]
         return subprocess.check_output(command, text=True)
 
