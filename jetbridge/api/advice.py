@@ -285,7 +285,7 @@ def _sentences(context: RequestContext, holders: Sequence[_Holder], user_name: U
     # Reveal no names, projects or counts of servers that the caller cannot see.
     hidden = [each for each in holders if not context.sees(each.server.project_id)]
     if any(each.release for each in hidden):
-        yield "A stopped server of another project holds such resources: an administrator can free them with `jetbridge stop`."
+        yield "A stopped server of another project holds such resources: an administrator can free them."
     elif hidden:
         yield "Another project is using such resources."
 
