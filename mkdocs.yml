@@ -23,7 +23,6 @@ nav:
       - how-to/reach-a-guest.md
       - how-to/recipes.md
       - how-to/check-gpus.md
-      - how-to/floating-ips.md
       - how-to/security-groups.md
       - how-to/server-names.md
       - how-to/train-on-two-servers.md
@@ -31,7 +30,6 @@ nav:
       - how-to/serial-and-vnc.md
       - how-to/resize-and-move.md
       - how-to/repair-a-server.md
-      - how-to/lost-laptop.md
       - how-to/share-a-project.md
   - Data:
       - how-to/volumes.md

@@ -1,4 +1,4 @@
-"""The steps of docs/how-to/lost-laptop.md."""
+"""The steps of "After a lost laptop" in docs/how-to/repair-a-server.md."""
 
 import io
 import sys
