@@ -3,6 +3,9 @@
 ratio_cpu: Nova's CPU for a boot and its delete divided by ours, both with 10 hosts and including Placement.
 ratio_hosts: our CPU for a boot and its delete with --hosts divided by that with 10 hosts.
 ratio_commit: with --against, our CPU for a boot and its delete divided by that of the earlier commit.
+
+A low rate spreads the periodic work over fewer boots, and on a saturated machine clients poll more often. Both lower
+ratio_cpu.
 """
 
 from __future__ import annotations

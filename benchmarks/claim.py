@@ -1,6 +1,7 @@
 """Measures claiming and releasing devices: `python -m benchmarks.claim`.
 
 Nova changes lists in memory. Jetbridge also runs one transaction, which is reported separately.
+Even without it, Jetbridge's claim is slower, because it rebuilds the pools from the device rows.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Compares a verified disk copy between hosts with plain `rsync --sparse` over the same SSH server."""
+"""Compares a verified disk copy between hosts with plain `rsync --sparse` over the same SSH server.
+
+The verification opens a second SSH session. That fixed cost raises the ratio for a small disk.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Compares `jetbridge export` of a stopped server with `qemu-img convert` of its disk, on real libvirt. Needs root."""
+"""Compares `jetbridge export` of a stopped server with `qemu-img convert` of its disk, on real libvirt. Needs root.
+
+Unlike `qemu-img`, an export crosses two TCP connections and is checksummed at both ends, so other load raises the ratio.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 The controller and each host's agent are processes, and each host has its own real libvirt. The server is stopped, and
 its data is on its root disk or on a volume.
+
+A move crosses two TLS connections, syncs its copy and defines the guest. rsync has one connection, and leaves its copy
+in the page cache.
 """
 
 from __future__ import annotations

@@ -6,7 +6,8 @@ list, capped at 7 days. Arrivals and projects are seeded, because the trace has 
 durations are generated too.
 
 The policy knows only each request's time limit, which is the shortest of `LIMITS` that covers its duration. The baseline
-is strict first-come-first-served. Both run until the last request has started.
+is strict first-come-first-served. Both run until the last request has started. The allocation until then is
+lower than during the arrivals: some requests for 8 GPUs fit only one host, and the others stand idle meanwhile.
 
 With --returning, the same servers stop and start again, and a start on another host copies their disks
 (benchmarks/returning_servers.py). The baselines are staying on the host, and moves that take no time.

@@ -2,6 +2,7 @@
 
 `jetbridge up` runs with 16 busy GPUs. A watcher polls its waiting server every 5 s, as `jetbridge launch` does.
 All figures are CPU time of the service and Placement, less what they use meanwhile without the measured work.
+A hand-over's figure is the difference between two periods, so it is imprecise: a ratio below 1 is noise.
 """
 
 from __future__ import annotations

@@ -11,7 +11,9 @@ from pathlib import Path
 from jetbridge.virt.connection import HostFiles
 
 _BUFFERED_FILE_SYSTEMS = ("zfs", "btrfs", "ceph", "tmpfs")
-"""They accept O_DIRECT, but gain nothing from it, or lose their compression and their checksums' consistency."""
+"""They accept O_DIRECT, but gain nothing from it, or lose their compression and their checksums' consistency.
+The choice for ZFS and btrfs follows Incus, and was not measured here.
+"""
 
 
 def suits_direct_io(path: Path) -> bool:

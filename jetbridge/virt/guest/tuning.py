@@ -53,7 +53,7 @@ def tuned(
     _prefer_nodes(root, nodes)
     # With <numatune>, QEMU starts its threads on the node's CPUs, and fails if AppArmor hides which those are.
     may_preallocate = may_read_cpu_maps or root.find("numatune") is None
-    # VFIO pins all memory anyway, but in one thread.
+    # VFIO pins all memory anyway, but in one thread. The gain rests on figures that QEMU's developers publish.
     if is_tuned and may_preallocate and hostdevs_of(xml) and memory_of(xml).size_mb >= LARGE_GUEST_MB:
         _preallocate(root)
     return xml if etree.tostring(root) == before else mapping.to_text(root)
