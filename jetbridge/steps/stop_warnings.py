@@ -105,12 +105,20 @@ def _of_clock(conn: Connection, server: Server, doubt: clock.Doubt, now: datetim
     """A guest that is off has no work to save, so it gives its GPUs back without a warning."""
     if server.deleted or server.vm_state in (VmState.STOPPED, VmState.ERROR, VmState.BUILDING):
         return None
-    end = min(_ends(conn, server, now), default=datetime.max)
+    end = min(_ends_in_doubt(conn, server, doubt, now), default=datetime.max)
     was_cancelled = end == datetime.min
     has_usual_warning = doubt.ignores_step and end <= now + MIN_LEAD
     if was_cancelled or has_usual_warning or end >= doubt.until + MIN_LEAD:
         return None
     return warning(server, Sentence(CLOCK), max(end, doubt.until), now)
+
+
+def _ends_in_doubt(conn: Connection, server: Server, doubt: clock.Doubt, now: datetime) -> list[datetime]:
+    """A turn that has begun by the doubted clock has its whole length and its usual warning, even if that is wrong."""
+    timer = time_limits.of_server(conn, server)
+    if timer and not doubt.ignores_step and timer.started_at >= doubt.since:
+        return list(filter(None, [_reservation_end(conn, server, now)]))
+    return _ends(conn, server, now)
 
 
 def _clock_warning_stands(conn: Connection, stop: datetime, server: Server, now: datetime) -> bool:

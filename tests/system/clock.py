@@ -47,6 +47,12 @@ def jump(running: list[AllInOne], period: timedelta) -> None:
         service.ticker.skip(max(period.total_seconds(), 0))
 
 
+def forget_doubt() -> None:
+    """A doubt about the system's clock ends with the process that has it, so it must not reach the next service."""
+    if not SERVICES:
+        clock.follower = clock.Follower()
+
+
 def finish_tasks(service: AllInOne) -> None:
     """Wait until no periodic task is due or running."""
     ticker, end = service.ticker, time.monotonic() + TASK_SECONDS

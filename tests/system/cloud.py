@@ -173,6 +173,7 @@ class Cloud:
             clock.SERVICES.discard(self.service)
             self.service.stop()
             self.service = None
+            clock.forget_doubt()
 
     def advance(self, **period: float) -> None:
         """Advance the clock by ``timedelta(**period)``. The periodic tasks that become due start, but may not have ended."""

@@ -106,6 +106,18 @@ def test_a_turn_that_ended_while_the_service_was_down_gets_its_warning(site):
     site.wait_released(server)
 
 
+def test_a_turn_that_begins_after_a_long_downtime_gets_only_its_usual_warning(site):
+    site.cloud.stop()
+    clock.ahead += timedelta(hours=9)
+    site.cloud.start()
+    site = Notices(site.cloud)
+    server = site.run(site.flavor(gpus(1) | RELEASE | limit("3m")))
+    site.pass_time(minutes=2)
+    assert (site.status(server), site.codes()) == ("ACTIVE", ["soon.time_limit"])
+    site.pass_time(minutes=1)
+    site.wait_released(server)
+
+
 def test_the_service_goes_on_after_the_clock_is_set_back(site, set_clock):
     server = site.run(site.flavor(TURN))
     set_clock(-HOUR)

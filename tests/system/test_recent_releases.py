@@ -166,8 +166,10 @@ def test_its_channels_and_addresses_get_new_notices(tmp_path, release, request):
         site.image = cloud.show(guests["running"].id)["image"]["id"]  # a prepared image needs a larger disk
         site.warned("later")
         site.until_sent(lambda: mail.having("later", to="ana@example.org") and chat.having("later"), "both have it")
+        site.pass_time(seconds=61)  # the periodic passes add nothing
         site.settle()
-        assert (len(mail.messages), len(chat.messages)) == (1, 1)  # the release's own warning is not sent again
+        # The release's own warning is not sent again.
+        assert (len(mail.messages), len(chat.messages)) == (1, 1), chat.messages
 
 
 @pytest.mark.slow
