@@ -1,6 +1,7 @@
 """`status` after an update has replaced a library of the services, which run in this process."""
 
 import mmap
+import re
 import socket
 
 import pytest
@@ -10,6 +11,10 @@ from tests.system.cloud import Cloud, fleet, gpu, host
 from tests.system.joined import JoinedCloud
 
 pytestmark = pytest.mark.all_in_one
+
+OWN = "0own_"
+"""Begins the names of the test's files. `status` names only the first few in sorted order."""
+LIBRARY = f"{OWN}ssl.so.3"
 
 
 @pytest.fixture(params=[Cloud, pytest.param(JoinedCloud, marks=pytest.mark.slow)])
@@ -22,8 +27,10 @@ def cloud(request, tmp_path):
 
 
 def restarts_due(cloud):
+    """Return the test's own files by machine. An update of this machine may have replaced real libraries too."""
     cloud.update_resources("h1")
-    return cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()["restarts_due"]
+    due = cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()["restarts_due"]
+    return {machine: own for machine, names in due.items() if (own := re.findall(rf"{OWN}[\w.]+", names))}
 
 
 def mapped(path):
@@ -33,15 +40,15 @@ def mapped(path):
 
 
 def test_a_restart_is_due_while_a_process_has_a_replaced_library(cloud, tmp_path, capsys):
-    library, data = tmp_path / "libssl.so.3", tmp_path / "cache"
+    library, data = tmp_path / LIBRARY, tmp_path / f"{OWN}cache"
     with mapped(library), mapped(data):
         data.unlink()
         assert restarts_due(cloud) == {}
-        (new := tmp_path / "libssl.so.3.dpkg-new").write_bytes(b"new")
+        (new := tmp_path / f"{LIBRARY}.dpkg-new").write_bytes(b"new")
         new.replace(library)
-        assert restarts_due(cloud) == {socket.gethostname(): "libssl.so.3", "h1": "libssl.so.3"}
+        assert restarts_due(cloud) == {socket.gethostname(): [LIBRARY], "h1": [LIBRARY]}
         assert run(["status", "--url", cloud.url]) == 0
         output = " ".join(capsys.readouterr().out.split())
-        assert "an update has replaced libssl.so.3" in output
+        assert f"an update has replaced {LIBRARY}" in output
         assert "`systemctl restart jetbridge`" in output
     assert restarts_due(cloud) == {}

@@ -55,12 +55,18 @@ def typed(site, command, columns):
     return re.sub(r"\x1b\[[\d;]*m|(?m:^(note|warning): .*\n)", "", screen.getvalue())
 
 
+def words(screen):
+    """Return the words, with all whole durations as the same one: the clock runs on between two commands."""
+    return set(re.findall(r"[^\s─]*[A-Za-z][^\s─]*", re.sub(r"\b(\d+[dhms])+\b", "1h", screen)))
+
+
 def test_each_table_fits_with_whole_words_and_names(site):
     for command in TABLES:
-        narrow, wide = typed(site, command, 80), typed(site, command, 400)
+        narrow = typed(site, command, 80)
+        site.cloud.advance(seconds=1)
+        wide = typed(site, command, 400)
         assert max(map(len, narrow.splitlines())) <= 80, narrow
-        table = narrow.partition("A wider terminal")[0]
-        assert set(re.findall(r"[^\s─]*[A-Za-z][^\s─]*", table)) <= set(wide.split()), narrow
+        assert words(narrow.partition("A wider terminal")[0]) <= words(wide), narrow
         assert [name for name in (HOLDER, WAITER) if name in wide and name not in narrow] == []
 
 
