@@ -12,6 +12,8 @@ class DeadlineView(TypedDict):
     reservation_end: str | None
     own_limit_seconds: int | None
     """The time limit that an admin has given this server."""
+    limit_seconds: int | None
+    """The time limit of each turn: the server's own, or else its flavor's."""
     duration_seconds: int | None
     """The length that a member has stated for this turn, also while its request waits."""
     deadline: str | None

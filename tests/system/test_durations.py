@@ -395,6 +395,16 @@ def test_only_an_earlier_deadline_warns_of_a_job(site, output):
 
 
 @pytest.mark.slow
+def test_a_waiting_requests_turn_is_within_its_flavors_limit_once_its_own_is_removed(site, output):
+    site.run(site.two, "bo")
+    server = site.join(site.flavor(gpus(1) | limit("8h")), hints=WAIT, name="small")
+    site.set_limit(server, "3d")
+    assert "a turn of 2d," in output("deadline", "small", "--for", "2d")
+    site.set_limit(server, None)
+    assert "a turn of 8h," in output("deadline", "small")
+
+
+@pytest.mark.slow
 def test_the_deadline_of_a_waiting_request_is_its_turns_length(site, output):
     site.keep_a_gpu()
     small = site.join(site.one, hints=WAIT, name="small")

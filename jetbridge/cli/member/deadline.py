@@ -159,7 +159,7 @@ def _print_requested(client: Client, view: DeadlineView) -> None:
     from jetbridge.cli.shared.sentences import said
     from jetbridge.model.time_limit import format_duration
 
-    seconds = min(filter(None, (view["duration_seconds"], view["own_limit_seconds"])))
+    seconds = min(filter(None, (view["duration_seconds"], view["limit_seconds"])))
     typer.echo(f"Server {cell(view['name'])} asks for a turn of {format_duration(seconds)}, counted from its start.")
     for server in shown(client, [view["id"]]):
         if server["sentence"] and server["sentence"]["remedy"] == "state_duration":

@@ -445,6 +445,7 @@ type DeadlineView = {
   project_id: string;
   reservation_end: string | null;
   own_limit_seconds: number | null;
+  limit_seconds: number | null;
   duration_seconds: number | null;
   deadline: string | null;
   latest: string | null;
