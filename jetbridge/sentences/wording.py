@@ -100,6 +100,9 @@ _SHORTAGES = {
     ),
     "unavailable.service": Words("A part of the service is not available now", "retry"),
     "never.no_gpu": Words("No {gpu} is offered [on the server's own host{own_host:if}|here]", "other_flavor"),
+    "never.kept_drive": Words(
+        "The drive for this flavor holds another project's data, and is kept until it has been erased", "ask_admin"
+    ),
     "never.too_few_gpus": Words(
         "The server needs {count} of the {gpu}, and no host for it has more than {most}", "other_flavor"
     ),

@@ -54,6 +54,8 @@ def test_only_its_project_gets_a_used_drive_until_an_admin_clears_it(tmp_path, m
         assert [teams.capacity(flavor, user)["fits"] for user in ("bo", "ali")] == [0, 1]
         refused = teams.boot(flavor, "bo")
         assert (refused["status"], "kept for another project" in refused["fault"]["message"]) == ("ERROR", True)
+        shown = teams.ok("GET", f"/jetbridge/v1/servers/{refused['id']}", user="bo")["server"]
+        assert "holds another project's data" in shown["sentence"]["text"]
         assert drives_of(teams, flavor, "ali") == {ADDRESS}
         assert "--by-hand" in str(unhealthy_devices(cloud)[ADDRESS])
         assert request_cleaning(cloud, ADDRESS).status_code == 409, "nothing would erase it"

@@ -63,10 +63,15 @@ def lacks_a_class(spec: RequestSpec, models: Collection[HostModel]) -> bool:
 
 
 def installed_devices(spec: RequestSpec, models: Collection[HostModel]) -> Iterator[tuple[int, dict[str, int]]]:
-    """Yield the count of each of the request's device requests, with the number of matching devices by host."""
+    """Yield the count of each of the request's device requests, with the number of matching devices by host.
+
+    A drive that is kept for another project does not match.
+    """
 
     def installed(model: HostModel, names: list[str]) -> int:
-        return sum(model.pci[name].count if name in model.pci else model.cards[name].total for name in names)
+        cards = [model.cards[name] for name in names if name not in model.pci]
+        of_cards = sum(card.total for card in cards if card.is_open_to(spec.project_id))
+        return of_cards + sum(model.pci[name].count for name in names if name in model.pci)
 
     for count, pools in matching_pools(spec, models):
         yield count, {model.host.name: installed(model, pools[model.host.name]) for model in models}

@@ -215,6 +215,8 @@ class Shortages:
         spec, models = kind.spec, self._hosts_in_reach(kind.spec)
         for index, (count, installed) in enumerate(installed_devices(spec, models)):
             most = max(installed.values(), default=0)
+            if most < count and _would_fit_for_another_project(spec, models, index):
+                return Sentence.of("never.kept_drive"), index
             if most == 0:
                 return Sentence.of("never.no_gpu"), index
             if most < count:
@@ -227,6 +229,15 @@ class Shortages:
         if self._is_confined(spec):
             return [each for each in models if each.host.name == spec.home]
         return list(models)
+
+
+def _would_fit_for_another_project(spec: RequestSpec, models: Sequence[HostModel], index: int) -> bool:
+    """Return whether a host has enough for this device request with the drives that it keeps for another project."""
+    for project in {project for model in models for project in model.state.drive_projects}:
+        count, installed = list(installed_devices(replace(spec, project_id=project), models))[index]
+        if max(installed.values()) >= count:
+            return True
+    return False
 
 
 def _never_despite_devices(kind: RequestKind, request: Request, models: Sequence[HostModel]) -> Sentence:
