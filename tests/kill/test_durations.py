@@ -1,4 +1,4 @@
-"""SIGKILL while a request with a duration waits or starts, while that is extended, and at its deadline."""
+"""SIGKILL while a request with a duration waits or starts, while a turn is lengthened, and at its deadline."""
 
 from contextlib import suppress
 
@@ -82,3 +82,32 @@ def test_a_duration_holds_for_its_turn_despite_a_kill(cloud, point):
     cloud.wait_gone(large)
     check_agreement(cloud)
     journals.check()
+
+
+def test_a_longer_own_limit_holds_despite_a_kill_before_the_reply(cloud):
+    """A request waits, so the scheduler decides. That request needs the later of the two turns to end."""
+    one = cloud.flavor("one", gpus(1))
+    short, long = (cloud.wait(cloud.boot(one, name), "ACTIVE")["id"] for name in ("short", "long"))
+
+    def set_limit(server, limit):
+        cloud.client.put(
+            f"{cloud.url}/jetbridge/v1/servers/{server}/deadline", json={"limit": limit}
+        ).raise_for_status()
+
+    def hours():
+        view = cloud.client.get(f"{cloud.url}/jetbridge/v1/servers/{short}/deadline").json()
+        return view["own_limit_seconds"] // 3600, round(view["seconds_left"] / 3600)
+
+    set_limit(short, "1h")
+    set_limit(long, "8h")
+    cloud.boot(cloud.flavor("two", gpus(2) | {"jetbridge:wait": "1d"}), "large")
+    cloud.until(lambda: cloud.sql("SELECT 1 FROM builds WHERE step = 'wait' AND state = 'waiting'"), "a request waits")
+    cloud.arm(KillPoint("set_own_limit", SENT))
+    with suppress(httpx.TransportError):
+        set_limit(short, "3h")
+    cloud.wait_killed()
+    check_always(cloud)
+    cloud.start()
+    assert hours() == (3, 3)
+    set_limit(short, "3h")
+    assert hours() == (3, 3)

@@ -9,7 +9,7 @@ import httpx
 
 from tests.long.activities import activity
 from tests.long.facts import Facts, Server
-from tests.long.fleet import FLAVORS, MEMBERS, Flavor
+from tests.long.fleet import ADMIN, FLAVORS, MEMBERS, Flavor
 from tests.long.oracle import LONGEST_PASS, Request
 from tests.long.scene import Scene
 from tests.long.situations import situation
@@ -130,3 +130,24 @@ def a_short_turn_uses_a_gpu_that_is_kept_for_a_larger_request(scene: Scene) -> N
         scene.cloud.advance(minutes=61)
         scene.must_run(large, "the stated hour is over")
         assert scene.now(short).released
+
+
+@situation(defaults=True)
+def an_admins_limit_frees_a_gpu_and_then_is_a_promise(scene: Scene) -> None:
+    """The limit can be changed until a request counts on its end."""
+    holder = scene.running("bo", "two", on="h3")
+    path = f"/jetbridge/v1/servers/{holder.uuid}/deadline"
+    for limit in ("1h", None, "2h"):
+        scene.request(ADMIN, "PUT", path, {"limit": limit})
+    end = scene.facts().ends[holder.uuid]
+    with scene.only("h3"):
+        waiting = scene.create("cy", "two")
+        for longer in (None, "8h"):
+            refused = scene.cloud.send(ADMIN, "PUT", path, {"limit": longer})
+            assert refused.status_code == 409, f"the limit {longer} was accepted"
+        assert scene.facts().ends[holder.uuid] == end, "a refused limit has moved the deadline"
+        scene.request(ADMIN, "PUT", path, {"limit": "1h"})
+        scene.must_wait(waiting)
+        scene.cloud.advance(minutes=61)
+        scene.must_run(waiting, "the admin's hour is over")
+    scene.request(ADMIN, "PUT", path, {"limit": None})  # the oracle knows only the limits of flavors
