@@ -53,7 +53,9 @@ def make_room(host: AgentHost, needed: int = 0, folder: HostPath | None = None) 
     try:
         if folder is not None and not host.connection.folders.shares_file_system(folder):
             return
-        growth = _growth(host, needed)
+        if _has_ample_room(host, needed):
+            return
+        growth = _growth(host)
         erasable = _erasable(host) if _shortfall(host, needed, growth) else []
         if needed and erasable and _shortfall(host, needed, growth=0) > _size(host, erasable):
             needed = 0
@@ -68,10 +70,17 @@ def make_room(host: AgentHost, needed: int = 0, folder: HostPath | None = None) 
 def has_room_for(host: AgentHost, server: Server) -> bool:
     """Return whether the server's disk could stay after its delete, if need be in place of older ones."""
     try:
-        missing = _shortfall(host, 0, _growth(host, 0, without=server.uuid))
+        if _has_ample_room(host):
+            return True
+        missing = _shortfall(host, 0, _growth(host, without=server.uuid))
         return not missing or missing <= _size(host, _erasable(host))
     except HypervisorError:  # a delete must not fail for this, and the next pass measures again
         return True
+
+
+def is_still_kept(host: AgentHost, server: Server) -> bool:
+    with host.database.read() as conn:
+        return kept_disks.is_marked(conn, server.uuid)
 
 
 def handle_tidy(host: AgentHost, context: RequestContext, payload: payloads.Empty) -> replies.Done:
@@ -141,7 +150,7 @@ def _erase_unrecorded(host: AgentHost) -> None:
     for disk in unrecorded:
         assert disk.note is not None
         has_expired = str(disk.note.kept_until) <= host.now().isoformat()
-        if has_expired or _shortfall(host, 0, _growth(host, 0)):
+        if has_expired or _shortfall(host, 0, _growth(host)):
             _erase_unused_folder(host, disk.id, str(disk.server))
 
 
@@ -167,18 +176,19 @@ def _allocated(host: AgentHost, server: Server) -> int:
     return sum(host.connection.disks.measure(server.folder).values())
 
 
-def _growth(host: AgentHost, needed: int, without: str | None = None) -> int:
-    """Return how much the running and the starting guests may still write, to their disks and local volumes.
+def _has_ample_room(host: AgentHost, needed: int = 0) -> bool:
+    """Return whether the full sizes of all disks and volumes fit. Each boot and delete asks, so this measures no file."""
+    with host.database.read() as conn:
+        full_gb = kept_disks.others_full_gb(conn, host.name)
+    return not _shortfall(host, needed, full_gb * GIB)
 
-    The files are measured only if their full sizes would not fit.
-    """
+
+def _growth(host: AgentHost, without: str | None = None) -> int:
+    """Return how much the running and the starting guests may still write, to their disks and local volumes."""
     with host.database.read() as conn:
         on_host = claims.of_node(conn, compute_nodes.of_host(conn, host.name).id)
     writers = [claim for claim in on_host if claim.server.uuid != without and _may_write(claim)]
     volume_sizes = _volume_sizes(host, writers)
-    full_size = sum(disk_gb(claim.spec.flavor) * GIB for claim in writers) + sum(volume_sizes.values())
-    if not _shortfall(host, needed, full_size):
-        return full_size
     on_disks = (disk_gb(claim.spec.flavor) * GIB - _allocated(host, claim.server) for claim in writers)
     on_volumes = (size - _allocated_by_volume(host, volume_id) for volume_id, size in volume_sizes.items())
     return sum(max(size, 0) for size in (*on_disks, *on_volumes))

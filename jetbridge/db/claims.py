@@ -46,6 +46,7 @@ _FOLDERS = LookupQuery(
     _t.instance_uuid,
 )
 _INSERT = claims.insert()
+_UPDATE = claims.update().where(_t.uuid == sa.bindparam("claim"))
 _DELETE = claims.delete().where(_t.uuid == sa.bindparam("claim"))
 
 
@@ -54,7 +55,7 @@ def create(conn: Connection, claim: Claim, *, now: datetime, current: Claim | No
 
 
 def save(conn: Connection, claim: Claim, *, current: Claim | None = None) -> None:
-    conn.execute(claims.update().where(_t.uuid == claim.uuid).values(_columns(claim, current)))
+    conn.execute(_UPDATE, {"claim": claim.uuid, **_columns(claim, current)})
 
 
 def delete(conn: Connection, uuid: str) -> bool:

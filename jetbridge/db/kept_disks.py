@@ -29,7 +29,18 @@ _KEPT = (
     .order_by(_i.deleted_at, _c.id)
 )
 _ANY_ON_HOST = sa.select(_c.id).where(_IS_MARKED, _c.host == sa.bindparam("host")).limit(1)
+_MARK_OF_SERVER = sa.select(_c.id).where(_IS_MARKED, _c.instance_uuid == sa.bindparam("server"))
+_MARK = tables.claims.update().where(_c.instance_uuid == sa.bindparam("server"), _c.role == Role.CURRENT.value)
+_v = tables.volumes.c
+_OTHERS_FULL_GB = sa.select(
+    sa.select(sa.func.sum(_c.disk_gb))
+    .join_from(tables.claims, tables.compute_nodes, tables.compute_nodes.c.id == _c.compute_node_id)
+    .where(tables.compute_nodes.c.host == sa.bindparam("host"), _c.role != Role.RETAINED.value)
+    .scalar_subquery(),
+    sa.select(sa.func.sum(_v.size_gb + _v.growth_gb)).where(_v.host == sa.bindparam("host")).scalar_subquery(),
+)
 _UNMARK = tables.claims.update().where(_IS_MARKED).values(kept_until=None, remains=None, keep_disk=False)
+_UNMARK_SERVER = _UNMARK.where(_c.instance_uuid == sa.bindparam("server"))
 
 
 @dataclass(frozen=True)
@@ -42,13 +53,12 @@ class KeptDisk:
 
 def mark(conn: Connection, server_uuid: str, until: datetime, remains: Remains) -> None:
     """Record that the delete that now begins keeps the disk of the server's current claim."""
-    current = tables.claims.update().where(_c.instance_uuid == server_uuid, _c.role == Role.CURRENT.value)
-    conn.execute(current.values(kept_until=until, remains=_REMAINS.dump_json(remains).decode()))
+    conn.execute(_MARK, {"server": server_uuid, "kept_until": until, "remains": _REMAINS.dump_json(remains).decode()})
 
 
 def end(conn: Connection, server_uuid: str) -> bool:
     """Remove the server's mark, and return whether it had one. Its host then erases a deleted server's disk."""
-    return conn.execute(_UNMARK.where(_c.instance_uuid == server_uuid)).rowcount > 0
+    return conn.execute(_UNMARK_SERVER, {"server": server_uuid}).rowcount > 0
 
 
 def end_if_deleted(conn: Connection, server_uuid: str) -> None:
@@ -83,9 +93,18 @@ def any_on_host(conn: Connection, host: str) -> bool:
     return conn.execute(_ANY_ON_HOST, {"host": host}).first() is not None
 
 
+def others_full_gb(conn: Connection, host: str) -> int:
+    """Return the total size of the disks and volumes on the host that a guest can write to, now or after a start."""
+    return sum(int(size or 0) for size in conn.execute(_OTHERS_FULL_GB, {"host": host}).one())
+
+
 def of_server(conn: Connection, server_uuid: str) -> KeptDisk | None:
     row = conn.execute(_KEPT.where(_c.instance_uuid == server_uuid)).first()
     return None if row is None else from_row(KeptDisk, row)
+
+
+def is_marked(conn: Connection, server_uuid: str) -> bool:
+    return conn.execute(_MARK_OF_SERVER, {"server": server_uuid}).first() is not None
 
 
 def remains(conn: Connection, server_uuid: str, now: datetime) -> Remains | None:

@@ -45,6 +45,12 @@ _ACCELERATORS = LookupQuery(
     .order_by(_r.id),
     _r.instance_uuid,
 )
+_SERVER, _VENDOR = sa.bindparam("server", type_=sa.String), sa.bindparam("vendor", type_=sa.String)
+_IS_BOUND = _r.instance_uuid == _SERVER, _h.arq_uuid == _r.arq_uuid, _a.id == _h.accelerator_id
+_HAS_VENDOR = sa.select(
+    sa.exists().where(_d.instance_uuid == _SERVER, _d.deleted == 0, _d.vendor_id == _VENDOR)
+    | sa.exists().where(*_IS_BOUND, _a.vendor_id == _VENDOR)
+)
 
 
 @dataclass
@@ -57,10 +63,7 @@ class Held:
 
 def has_vendor(conn: Connection, server_uuid: str, vendor_id: str) -> bool:
     """Return whether any claim of the server has a PCI device or an accelerator of this vendor."""
-    device = sa.exists().where(_d.instance_uuid == server_uuid, _d.deleted == 0, _d.vendor_id == vendor_id)
-    is_bound = _r.instance_uuid == server_uuid, _h.arq_uuid == _r.arq_uuid, _a.id == _h.accelerator_id
-    accelerator = sa.exists().where(*is_bound, _a.vendor_id == vendor_id)
-    return bool(conn.scalar(sa.select(sa.or_(device, accelerator))))
+    return bool(conn.scalar(_HAS_VENDOR, {"server": server_uuid, "vendor": vendor_id}))
 
 
 def of_servers(conn: Connection, server_uuids: Collection[str]) -> dict[str, Held]:

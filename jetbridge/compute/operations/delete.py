@@ -47,7 +47,7 @@ def delete(host: AgentHost, run: StepRun, waits: StopWaits, report: Callable[[],
         else:
             claims.release(host, context, replace(claim, keep_disk=kept), mark_deleted)
     hosts_to_clean = {each.host for each in run.claims.values() if each is not claim}
-    if kept and not any(each.kept_until for each in store.local_claims(host, server.uuid)):
+    if kept and not kept_disks.is_still_kept(host, server):
         hosts_to_clean.add(host.name)  # a forced delete has come meanwhile
     for other in sorted(hosts_to_clean):
         with suppress(JetbridgeError):  # that host's next periodic pass also removes the claim
