@@ -223,6 +223,18 @@ def test_a_disk_yields_before_a_guest_starts_that_could_fill_the_host(launch, tm
 
 
 @pytest.mark.slow
+def test_a_disk_yields_to_a_volume_only_once_a_guest_can_write_to_it(launch, tmp_path):
+    size = shutil.disk_usage(tmp_path).total // 1024**3 + 1
+    cloud = launch(fleet(host("h1", [gpu(1)], disk_gb=size), DEFAULT={"disk_allocation_ratio": 3}))
+    guest, volume = Guest.boot(cloud, {}), Volume.create(cloud, size=2 * size)
+    folder = deleted(Guest.boot(cloud, {}))
+    assert folder.exists()
+    volume.attach(guest).raise_for_status()
+    volume.wait("in-use")
+    assert not folder.exists()
+
+
+@pytest.mark.slow
 @pytest.mark.direct_hosts("a joined host shares no file system with the images")
 def test_the_oldest_disks_yield_to_an_upload_and_on_a_full_disk(tmp_path):
     """The service runs on a small tmpfs, in a mount namespace of its own."""
