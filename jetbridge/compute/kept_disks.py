@@ -53,18 +53,21 @@ def make_room(host: AgentHost, needed: int = 0, folder: HostPath | None = None) 
     try:
         if folder is not None and not host.connection.folders.shares_file_system(folder):
             return
-        if _has_ample_room(host, needed):
-            return
-        growth = _growth(host)
-        erasable = _erasable(host) if _shortfall(host, needed, growth) else []
-        if needed and erasable and _shortfall(host, needed, growth=0) > _size(host, erasable):
-            needed = 0
-        for claim in erasable:
-            if not _shortfall(host, needed, growth):
-                return
-            _erase(host, claim, "its space is needed")
+        if not _has_ample_room(host, needed):
+            _erase_oldest(host, needed)
     except JetbridgeError as error:
         logger.warning("Could not free the space of deleted servers on host %s: %s", host.name, error)
+
+
+def _erase_oldest(host: AgentHost, needed: int) -> None:
+    growth = _growth(host)
+    erasable = _erasable(host) if _shortfall(host, needed, growth) else []
+    if needed and erasable and _shortfall(host, needed, growth=0) > _size(host, erasable):
+        needed = 0
+    for claim in erasable:
+        if not _shortfall(host, needed, growth):
+            return
+        _erase(host, claim, "its space is needed")
 
 
 def has_room_for(host: AgentHost, server: Server) -> bool:
