@@ -58,7 +58,7 @@ def default_hostname(name: str, uuid: str) -> str:
     """Derive a hostname that resolves from a server's name."""
     if not (label := label_of(name)):
         return f"server-{uuid}"
-    if resolvable(label) != label and not name.isascii():  # the number alone does not tell 训练1 from 测试1
+    if not name.isascii():  # the label alone does not tell 训练-gpu from 测试-gpu
         return f"{resolvable(label)[:54]}-{uuid[:8]}"
     return resolvable(label)
 

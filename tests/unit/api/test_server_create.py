@@ -432,6 +432,8 @@ def test_a_boot_without_a_conductor_is_503_and_leaves_the_server_in_error(cloud:
         ("0x2A", "server-0x2a"),
         ("Localhost", "server-localhost"),
         ("训练1", "server-1-ID"),
+        ("训练-gpu", "gpu-ID"),
+        ("é" + "x" * 200, "x" * 54 + "-ID"),
         ("9" * 200, "server-" + "9" * 56),
         ("4090-a", "4090-a"),
     ],
