@@ -97,3 +97,13 @@ class UserRecords:
     @property
     def serials(self) -> dict[str, str]:
         return {user_id: login.serial for user_id, login in self.logins.items() if login.serial}
+
+
+def joining_warning(name: str, projects: Mapping[str, str]) -> str | None:
+    """Warn if the project that a new user gets by default is a team's. ``projects`` has each user's, by their name."""
+    members = sorted(user for user, project in projects.items() if project == name)
+    if not members or name in projects:
+        return None
+    others = f" and {len(members) - 3} more" if len(members) > 3 else ""
+    team = ", ".join(members[:3]) + others
+    return f"Project {name} exists already, with {team}. A new user {name} would join it, and get access to its servers"

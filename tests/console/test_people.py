@@ -113,3 +113,12 @@ def test_after_a_reset_no_form_chooses_the_lost_key_and_a_new_one_is_offered(pag
     expect(page.locator("main")).to_contain_text("The new login is offered")
     visit(page, cloud, "launch")
     expect(chosen).to_have_text(download.value.suggested_filename.removesuffix(".key"))
+
+
+def test_an_empty_project_field_joins_no_team_unasked(page, cloud):
+    sign_in(page, cloud, "admin", "users")
+    button(page, "Invite user").click()
+    submit(page, "Create invitation", {"User name": "vision"})
+    expect(page.get_by_role("dialog", name="Invite vision anyway?")).to_contain_text("Project vision exists already")
+    submit(page, "Invite anyway")
+    expect(page.locator("dialog pre")).to_contain_text("/ui/#/invitation/")

@@ -113,6 +113,28 @@ def test_a_project_without_members_is_inherited_but_a_team_is_only_joined(site):
     assert told(site, "pia") == []
 
 
+def test_a_name_alone_joins_no_team_unasked(site):
+    write_line(site, "sam", "robin")
+    assert "Project robin exists already, with sam" in invite(site, "robin", answers="\n", code=1).err
+    assert "--project" in invite(site, "robin", code=2).err
+    refused = site.send("POST", f"{OURS}/users", {"name": "robin"}, "admin")
+    assert (refused.status_code, "Project robin exists already" in refused.text) == (409, True)
+    assert "robin" not in [each["name"] for each in site.ok("GET", f"{OURS}/users")["users"]]
+    for words, answers in ((["--yes"], None), (["--project", "robin"], None), ([], "y\n")):
+        assert "added robin to project robin" in invite(site, "robin", *words, answers=answers).err
+        assert "User 'robin' already exists" in invite(site, "robin", code=1).err
+        site.ok("DELETE", f"{OURS}/users/robin")
+
+
+def test_a_password_file_alone_is_asked_about_too(tmp_path, monkeypatch):
+    def add(*words):
+        monkeypatch.setattr(sys, "stdin", io.StringIO("long enough\n"))
+        return run(["user", "add", "--file", str(tmp_path / "users"), *words])
+
+    (tmp_path / "users").write_text("# no user yet\n")
+    assert [add("admin"), add("sam", "--project", "robin"), add("robin"), add("robin", "--yes")] == [0, 0, 2, 0]
+
+
 def test_after_a_reset_a_key_is_the_default_only_once_it_is_used_again(site):
     write_line(site, "rex", "rex")
     for name in ("desktop", "laptop"):

@@ -16,11 +16,12 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns, returns_nothing
 from jetbridge.api.services import ApiServices
+from jetbridge.errors import Conflict
 from jetbridge.identity.directory import UserDirectory
 from jetbridge.identity.invitation import authority_pem, invitation_to
 from jetbridge.identity.users import require_long_enough
 from jetbridge.identity.views import invitation_view, user_view
-from jetbridge.model.user import DEFAULT_INVITATION_HOURS
+from jetbridge.model.user import DEFAULT_INVITATION_HOURS, joining_warning
 from jetbridge.views.users import AddedUser, AuthorityView, InheritanceView, InvitedUser, UserList, UserResult
 
 logger = logging.getLogger(__name__)
@@ -71,9 +72,16 @@ def index(authenticator: AuthenticatorOf) -> UserList:
 def create(
     services: ServicesOf, body: NewUser, request: Request, authenticator: AuthenticatorOf, caller: PrincipalOf
 ) -> AddedUser:
-    """Add a user. Without a password, the response has an ``invitation`` that is valid for ``hours``."""
+    """Add a user. Without a password, the response has an ``invitation`` that is valid for ``hours``.
+
+    Without a ``project``, it has the user's name. That is refused with 409 if such a project has members.
+    """
     directory = authenticator.require_directory()
     require_long_enough(body.password)
+    if not body.project:
+        projects = {name: each.entry.principal.project_name for name, each in directory.accounts().items()}
+        if warning := joining_warning(body.name, projects):
+            raise Conflict(f"{warning}. Name this project or another one in the field project.")
     account = directory.add(body.name, body.project or body.name, body.roles, body.password)
     logger.info("User %a added user %a with the roles %a", caller.user_name, body.name, body.roles)
     if body.password is None:

@@ -22,6 +22,9 @@ class RemoteUsers(Users):
         super().__init__(client)
         self.caller = client.user
 
+    def projects(self) -> dict[str, str]:
+        return {each["name"]: each["project"] for each in self.list()}
+
 
 def connect_as_user(state_dir: Path | None) -> Client:
     url, user, password = (os.environ.get(f"JETBRIDGE_{name}") for name in ("URL", "USER", "PASSWORD"))

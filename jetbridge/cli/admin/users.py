@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import closing, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -19,7 +19,7 @@ from jetbridge.cli.shared.times import local_time, table_time
 from jetbridge.client.locations import clouds_to_query, selected_cloud
 from jetbridge.errors import Invalid
 from jetbridge.limits import INVITATION_HOURS
-from jetbridge.model.user import DEFAULT_INVITATION_HOURS
+from jetbridge.model.user import DEFAULT_INVITATION_HOURS, joining_warning
 
 if TYPE_CHECKING:
     from jetbridge.views.users import InvitedUser
@@ -53,11 +53,12 @@ def add(
     ] = False,
     hours: Hours = None,
     as_json: Json = False,
-    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask about what the user inherits.")] = False,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask about what the user inherits or joins.")] = False,
 ) -> None:
     """Add a user. Without --invite, the password is prompted for, or read from standard input.
 
-    A user with a removed user's name inherits what that one has left. You are asked first, and a script needs --yes.
+    A user with a removed user's name inherits what that one has left. Without --project, a user joins a project of
+    their name that has members. In both cases you are asked first, and a script needs --yes.
 
     [bold]Examples[/bold]
 
@@ -69,9 +70,11 @@ def add(
 
     if hours and not invite:
         raise CliError("--hours is the lifetime of an invitation: add --invite", USAGE)
-    project, roles = project or name, role or ["member"]
+    is_default, project, roles = not project, project or name, role or ["member"]
     added = f"added {name} to project {project} as {', '.join(roles)}"
     with open_users(file, config_file, state_dir) as users:
+        if is_default:
+            _ask_about_joining(users.projects(), name, yes=yes)
         _ask_about_inheritance(users.inheritance, name, project, yes=yes)
         if invite:
             invited = users.add_invited(name, project, roles, hours or DEFAULT_INVITATION_HOURS)
@@ -83,6 +86,13 @@ def add(
             print_json({"user": next(each for each in users.list() if each["name"] == name), "invitation": None})
         else:
             typer.echo(added)
+
+
+def _ask_about_joining(projects: Mapping[str, str], name: str, *, yes: bool) -> None:
+    if warning := joining_warning(name, projects):
+        warn(cell(f"{warning}. --project names this project or another one"))
+        if not consents(f"Add {cell(name)} to that project?", yes, f"{cell(name)} was not added"):
+            raise CliError(f"{cell(name)} was not added")
 
 
 def _ask_about_inheritance(

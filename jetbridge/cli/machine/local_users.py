@@ -15,6 +15,7 @@ from jetbridge.client.session import DEFAULT_URL
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.db.migrations.head import is_at_head
+from jetbridge.errors import InvalidConfiguration
 from jetbridge.identity import editing, overrides, resources
 from jetbridge.identity.directory import UserDirectory, find
 from jetbridge.identity.invitation import invitation_to
@@ -52,6 +53,15 @@ class LocalUsers:
             else overrides.accounts(read_password_file(self.path), {})
         )
         return [user_view(accounts[name]) for name in sorted(accounts)]
+
+    def projects(self) -> dict[str, str]:
+        """Return each user's project."""
+        users = self._database_users
+        try:
+            accounts = users.accounts() if users else overrides.accounts(self._file_entries(), {})
+        except InvalidConfiguration:  # the file has only comments, or an error for which ``add`` refuses it
+            return {}
+        return {name: each.entry.principal.project_name for name, each in accounts.items()}
 
     def inheritance(self, name: str, project: str) -> str | None:
         return self._database_users.inheritance(name, project) if self._database_users else None

@@ -153,10 +153,25 @@ function invite() {
     const body = { name: values.name, project: values.project || values.name, roles: [values.roles] };
     /** @type {InheritanceView} */
     const { warning } = await get(`${OURS}/inheritance`, { user: body.name, project: body.project });
-    if (!warning) return add(body);
     const advice = "To inherit nothing, choose an unused name, and a project that is new or has members.";
-    dialog(`Invite ${body.name} anyway?`, notice("warn", warning, advice), "Invite anyway", () => add(body));
+    const warnings = [warning && notice("warn", warning, advice), !values.project && (await joining(body.name))];
+    if (!warnings.some(Boolean)) return add(body);
+    dialog(`Invite ${body.name} anyway?`, warnings, "Invite anyway", () => add(body));
   });
+}
+
+/** Warns if the project that a new user gets by default is a team's. @param {string} name */
+async function joining(name) {
+  /** @type {UserList} */
+  const { users } = await get(USERS);
+  const members = users.filter((each) => each.project === name).map((each) => each.name);
+  if (members.length === 0 || users.some((each) => each.name === name)) return null;
+  const others = members.length > 3 ? ` and ${members.length - 3} more` : "";
+  return notice(
+    "warn",
+    `Project ${name} exists already, with ${members.slice(0, 3).join(", ")}${others}`,
+    `A new user ${name} would join it, and get access to its servers. To avoid that, name another project.`,
+  );
 }
 
 /** @param {{name: string, project: string, roles: string[]}} body */
