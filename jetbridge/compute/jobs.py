@@ -13,7 +13,7 @@ from functools import partial
 from jetbridge.compute import store
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import jobs, operations, servers
+from jetbridge.db import jobs, operations, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import BuildAborted, Conflict, JetbridgeError, ServerNotFound
 from jetbridge.model import job_report, kernel_panic
@@ -23,6 +23,7 @@ from jetbridge.model.job import Cause, JobState, ServerJob, after_report, cut_sh
 from jetbridge.model.job_report import JobReport
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, TaskState
+from jetbridge.model.share import requested_shares
 from jetbridge.steps import evictions, workflows
 from jetbridge.steps.jobs import cause_of, record_change
 from jetbridge.virt.holders import RUNNING
@@ -54,9 +55,10 @@ def for_drive(host: AgentHost, context: RequestContext, server: Server) -> Guest
         return None
     with host.database.read() as conn:
         texts, folder = jobs.texts(conn, server.uuid), jobs.folder(conn, server.uuid)
-    if texts is None:
-        raise ServerNotFound(server=server.uuid)
-    return GuestJob(job.id, texts.command, folder)
+        if texts is None:
+            raise ServerNotFound(server=server.uuid)
+        shares = requested_shares(request_specs.get(conn, server.uuid).hints)
+    return GuestJob(job.id, texts.command, folder, shares)
 
 
 def script_for_ssh(host: AgentHost, context: RequestContext, server: Server) -> str:

@@ -22,7 +22,7 @@ from jetbridge.printable import is_printable
 
 PREFIX = "jetbridge-job:"
 RUNNING, EXITED, INTERRUPTED, NOT_RUN = "running", "exited", "interrupted", "not_run"
-DISK_FULL, LEFT_WORK = "disk-full", "left-work"
+DISK_FULL, LEFT_WORK, SHARE_MISSING = "disk-full", "left-work", "share-missing"
 
 GUEST_LOG = "/var/log/jetbridge-job.log"
 """A link in the guest to the whole log of its latest job."""
@@ -45,6 +45,8 @@ _CAUSES = {
     LEFT_WORK: "The command left processes in the background that were not idle, and they were ended. The job's log names"
     " them. End your script with `wait $pid` for each, or with `kill` if they are only helpers.",
     "mount-pending": "The guest was still mounting a file system. The job's log names it.",
+    SHARE_MISSING: "The guest lacks a share of the server, which the job's log names. A newly added share needs a restart."
+    " If it is no longer offered, remove it from the server with `jetbridge shares SERVER --remove SHARE`.",
     "reboot-due": "The guest is about to reboot. Submit the job again after that.",
     "tmp-in-memory": "The guest's /tmp is in memory, and could not be copied to its disk, where a job's files outlast the"
     " stop. Move large files out of /tmp, or free disk space.",

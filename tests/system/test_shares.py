@@ -15,6 +15,7 @@ from jetbridge.virt.shares import LAUNCHERS
 from jetbridge.virt.simulated.connection import open_fleet_host
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.drives import add_iso
+from tests.system.jobs import Jobs
 from tests.system.queues import WAIT, Queue, gpus
 from tests.system.teams import Teams, host_of, with_users
 
@@ -181,6 +182,18 @@ def test_a_withdrawn_share_is_reported_and_gone_at_the_next_start(teams, changed
     do(teams, server, "shelve", status="SHELVED_OFFLOADED")
     do(teams, server, "unshelve")
     assert shares_of(teams, server) == {"set": EXPECTED_MOUNTS["set"]}
+
+
+def test_a_job_is_not_run_until_its_withdrawn_share_is_removed(teams):
+    site, server = Jobs(teams.cloud), boot(teams)
+    do(teams, server, "os-stop", status="SHUTOFF")
+    teams.cloud.reload(hosts(set=DATASET))
+    site.submit(server, "true").raise_for_status()
+    assert site.outcome(server) == ("not_run", "share-missing")
+
+    teams.ok("DELETE", f"/jetbridge/v1/servers/{server}/shares/results", user="ana")
+    site.submit(server, "true").raise_for_status()
+    assert site.outcome(server) == ("succeeded", None)
 
 
 @pytest.mark.slow

@@ -15,6 +15,7 @@ from typing import NamedTuple
 from jetbridge.model import cuda, job_report, recipe_report, recipes
 from jetbridge.model.cuda import Generation, Nvlink
 from jetbridge.model.job_folder import JobFolder
+from jetbridge.model.share import mount_point
 from jetbridge.virt.in_guest.shell import program, source
 
 PATH = "jetbridge/recipes.sh"
@@ -34,11 +35,12 @@ class Downloads(NamedTuple):
 
 
 class GuestJob(NamedTuple):
-    """A command that runs after the recipes. A guest runs no ``id`` twice."""
+    """A command that runs after the recipes. A guest runs no ``id`` twice, and no job without its ``shares``."""
 
     id: str
     command: Sequence[str]
     folder: JobFolder | None = None
+    shares: Sequence[str] = ()
 
 
 def recipe_script(
@@ -81,6 +83,8 @@ def recipe_script(
         jupyter_unit=recipes.JUPYTER_UNIT,
         jupyter_port=str(recipes.JUPYTER_PORT),
         **_job_settings(job),
+        job_shares=" ".join(job.shares if job else ()),
+        share_folder=mount_point(""),
         job_prefix=job_report.PREFIX,
         job_link=job_report.GUEST_LOG,
         job_log_bytes=str(job_report.LOG_BYTES),
@@ -113,4 +117,6 @@ def job_on(script: bytes) -> GuestJob | None:
         return None
     copied = re.search(rb"^job_copy_name=([\w+/=]+)\njob_archive=(\S+)$", script, re.MULTILINE)
     folder = JobFolder(base64.b64decode(copied[1]).decode(), copied[2].decode()) if copied else None
-    return GuestJob(found[1].decode(), tuple(shlex.split(base64.b64decode(found[2]).decode())), folder)
+    listed = re.search(rb"^job_shares='?([^'\n]*)", script, re.MULTILINE)
+    shares = tuple(listed[1].decode().split()) if listed else ()
+    return GuestJob(found[1].decode(), tuple(shlex.split(base64.b64decode(found[2]).decode())), folder, shares)

@@ -13,6 +13,7 @@ from pathlib import Path
 from jetbridge.errors import HypervisorError
 from jetbridge.virt import virtiofsd
 from jetbridge.virt.helper import Helper
+from jetbridge.virt.mounts import lacks_mount
 from jetbridge.virt.shares import LAUNCHERS
 
 _SYSTEM_PYTHON = "/usr/bin/python3"
@@ -21,9 +22,10 @@ _SYSTEM_PYTHON = "/usr/bin/python3"
 class LibvirtShares:
     """``private`` maps a label for error messages to each folder that holds all projects' data. No share may overlap one."""
 
-    def __init__(self, private: Mapping[str, Path | None], helper: Helper | None) -> None:
+    def __init__(self, private: Mapping[str, Path | None], helper: Helper | None, root: Path = Path("/")) -> None:
         self._private = {label: folder for label, folder in private.items() if folder}
         self._helper = helper
+        self._root = root
 
     def problems(self, paths: Mapping[str, str]) -> Mapping[str, str]:
         return {name: problem for name, path in paths.items() if (problem := self._problem(name, Path(path)))}
@@ -34,6 +36,11 @@ class LibvirtShares:
             other = Path(os.path.realpath(private))
             if real.is_relative_to(other) or other.is_relative_to(real):
                 return f"its folder overlaps {label}, which has the data of all projects. Change [share_{name}]path"
+        if lacks_mount(real, self._root):
+            return (
+                "a file system that the host's /etc/fstab lists at, above or below its folder is not mounted."
+                " Mount it, or correct that file"
+            )
         if virtiofsd.find_daemon() is None:
             return "virtiofsd is not installed. Install the package virtiofsd"
         with suppress(PermissionError):  # virtiofsd runs as root, and libvirt checks the folder again

@@ -208,7 +208,7 @@ class SimulatedConnection:
             domain.state = "running"
             self._write_console(name, boot_messages(document, live, self._machine.parts()), new=True)
             if job := self._job_of(domain):
-                self._write_console(name, jobs.lines_at_boot(job))
+                self._write_console(name, jobs.lines_at_boot(job, live))
                 self._machine.store.journal({"call": "run-job", "domain": name, "uuid": domain.uuid, "job": job.id})
             self._assign(state, domain, uses)
         self._machine.emit(HypervisorEvent("domain-started", name))

@@ -10,6 +10,8 @@ import base64
 import json
 from pathlib import Path
 
+from lxml import etree
+
 from jetbridge.model import job_report, recipe_report
 from jetbridge.model.job_report import JobReport, report_lines
 from jetbridge.virt.in_guest import recipe_script
@@ -26,9 +28,12 @@ def job_in(drive: Path) -> GuestJob | None:
     return recipe_script.job_on(base64.b64decode(script))
 
 
-def lines_at_boot(job: GuestJob) -> str:
+def lines_at_boot(job: GuestJob, domain: etree._Element) -> str:
+    shares = {each.get("dir") for each in domain.findall("devices/filesystem/target")}
     lines = report_lines(job.id, JobReport(job_report.RUNNING))
-    if job.command[0] != "sleep":
+    if not shares.issuperset(job.shares):
+        lines = report_lines(job.id, JobReport(job_report.NOT_RUN, cause=job_report.SHARE_MISSING))
+    elif job.command[0] != "sleep":
         lines += report_lines(job.id, JobReport(job_report.EXITED, int(job.command[0] == "false"), log=_LOG))
     return f"\n{recipe_report.PREFIX} {recipe_report.BOOT}=done;\n{lines.decode()}"
 

@@ -68,3 +68,15 @@ def test_a_mount_that_never_ends_keeps_the_job_from_writing_beneath_it(guest):
     guest.run("job-now", chosen=(), job=GuestJob("one", ["true"]))
     assert guest.result[:3] == ("not_run", None, "mount-pending")
     assert b"data.mount" in guest.result.log
+
+
+@pytest.mark.parametrize(
+    ("is_mounted", "mounts", "starts"), [("true", "false", True), ("false", "true", True), ("false", "false", False)]
+)
+def test_a_job_does_not_write_beneath_a_missing_share(guest, is_mounted, mounts, starts):
+    program(guest, "mountpoint", f'[ "${{2##*/}}" = set ] || {is_mounted}')
+    program(guest, "mount", mounts)
+    guest.run("job-now", chosen=(), job=GuestJob("one", ["true"], shares=("set", "results")))
+    assert ("start --no-block jetbridge-job" in guest.read("calls")) == starts
+    if not starts:
+        assert guest.result == ("not_run", None, "share-missing", b"jetbridge: These shares are not mounted: results\n")

@@ -45,6 +45,19 @@ await_mounts() {
     return 1
 }
 
+# Fails if the guest lacks one of the server's shares. A guest of an earlier release does not mount them at its boot.
+require_shares() {
+    missing_shares=
+    for share in $job_shares; do
+        target=$root$share_folder$share
+        mountpoint -q "$target" || { mkdir -p "$target" && mount -t virtiofs "$share" "$target"; } ||
+            missing_shares="$missing_shares $share"
+    done
+    [ -n "$missing_shares" ] || return 0
+    echo "jetbridge: These shares are not mounted:$missing_shares"
+    return 1
+}
+
 note_failed_mounts() {
     findmnt --tab-file "$root/etc/fstab" --fstab --options nofail --list --noheadings --output TARGET 2>/dev/null |
         while read -r target; do

@@ -101,6 +101,7 @@ start_job() {
         end_job 'not_run mount-pending'
         return
     fi
+    require_shares >>"$job_log" || { end_job 'not_run share-missing'; return; }
     if is_reboot_scheduled; then end_job 'not_run reboot-due'; return; fi
     keep_tmp "$copy_seconds" 2>>"$job_log" || { end_job 'not_run tmp-in-memory'; return; }
     note_failed_mounts >>"$job_log"
