@@ -151,9 +151,9 @@ VOLUME: Mapping[str, str] = {
 
 ACCELERATOR: Mapping[str, str] = {
     **_each("cyborg:device_profile:", ADMIN, "create", "delete"),
-    **_each("cyborg:device:", ANYONE, "get_all", "get_one"),
+    **_each("cyborg:device:", SERVICE, "get_all", "get_one"),
     **_each("cyborg:device:", ADMIN, "enable", "disable"),
-    **_each("cyborg:deployable:", ANYONE, "get_all", "get_one"),
+    **_each("cyborg:deployable:", SERVICE, "get_all", "get_one"),
     "cyborg:arq:all_projects": SERVICE,
     "cyborg:arq:update": "rule:service_api",
 }

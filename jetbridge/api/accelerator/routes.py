@@ -15,8 +15,12 @@ from jetbridge.api import fields
 from jetbridge.api.accelerator.views import arq_view, deployable_view, device_view, profile_view
 from jetbridge.api.call import ContextOf
 from jetbridge.api.fields import LongDescription, Name, Text, Uuid, Whole, is_uuid
+from jetbridge.api.host_names import SHOW_HOST
 from jetbridge.api.policy import needs
 from jetbridge.errors import Invalid, NotFound
+from jetbridge.model.accelerator import Arq
+from jetbridge.model.context import RequestContext
+from jetbridge.policy.engine import allowed
 
 PREFIX = "/accelerator"
 HEADER = "OpenStack-API-Version"
@@ -152,18 +156,18 @@ def requests(
         if instance is not None and not all(arq.state.resolved for arq in found):
             return Response(status_code=423)  # Locked: the client retries until all requests are resolved
         found = tuple(arq for arq in found if arq.state.resolved)
-    return {"arqs": [arq_view(arq, _url(request)) for arq in found]}
+    return {"arqs": _arq_views(found, request, context)}
 
 
 @router.get("/v2/accelerator_requests/{uuid}", dependencies=[needs("project_reader_or_admin")])
 def show_request(service: AcceleratorsOf, uuid: str, request: Request, context: ContextOf) -> Any:
-    return arq_view(service.get(context, _parse_uuid(uuid)), _url(request))
+    return arq_view(service.get(context, _parse_uuid(uuid)), _url(request), shows_host=_sees_hosts(context))
 
 
 @router.post("/v2/accelerator_requests", status_code=201)
 def create_requests(service: AcceleratorsOf, new: NewArqs, request: Request, context: ContextOf) -> Any:
     created = service.create(context, new.device_profile_name, new.device_profile_group_id)
-    return {"arqs": [arq_view(arq, _url(request)) for arq in created]}
+    return {"arqs": _arq_views(created, request, context)}
 
 
 @router.patch("/v2/accelerator_requests", status_code=202)
@@ -178,7 +182,7 @@ def patch_one(
     if list(patches) != [_parse_uuid(uuid)]:
         raise Invalid(f"The body names accelerator request {', '.join(patches)}, the URL {uuid}: name the same.")
     service.bind(context, {uuid: _binding(uuid, patches[uuid])})
-    return arq_view(service.get(context, uuid), _url(request))
+    return arq_view(service.get(context, uuid), _url(request), shows_host=_sees_hosts(context))
 
 
 @router.delete("/v2/accelerator_requests", status_code=204)
@@ -233,6 +237,16 @@ def deployables(service: AcceleratorsOf, request: Request, context: ContextOf) -
 @router.get("/v2/deployables/{uuid}", dependencies=[needs("cyborg:deployable:get_one")])
 def deployable(service: AcceleratorsOf, uuid: str, request: Request, context: ContextOf) -> Any:
     return deployable_view(service.device(_parse_uuid(uuid)), _url(request))
+
+
+def _arq_views(arqs: Sequence[Arq], request: Request, context: RequestContext) -> list[dict[str, Any]]:
+    shows_host = _sees_hosts(context)
+    return [arq_view(arq, _url(request), shows_host=shows_host) for arq in arqs]
+
+
+def _sees_hosts(context: RequestContext) -> bool:
+    """A service that binds requests compares their hosts."""
+    return allowed(context, SHOW_HOST) or allowed(context, "cyborg:arq:update")
 
 
 def _url(request: Request) -> str:

@@ -6,6 +6,7 @@ import json
 from datetime import datetime
 from typing import Any
 
+from jetbridge.api.host_names import HIDDEN
 from jetbridge.model.accelerator import Accelerator, Arq, DeviceProfile
 
 
@@ -20,14 +21,14 @@ def profile_view(profile: DeviceProfile, url: str) -> dict[str, Any]:
     }
 
 
-def arq_view(arq: Arq, url: str) -> dict[str, Any]:
+def arq_view(arq: Arq, url: str, *, shows_host: bool) -> dict[str, Any]:
     handle = arq.handle
     return {
         "uuid": arq.uuid,
         "state": arq.state.value,
         "device_profile_name": arq.device_profile_name,
         "device_profile_group_id": arq.device_profile_group_id,
-        "hostname": arq.hostname,
+        "hostname": arq.hostname if shows_host or arq.hostname is None else HIDDEN,
         "device_rp_uuid": arq.device_rp_uuid,
         "instance_uuid": arq.instance_uuid,
         "project_id": arq.project_id,

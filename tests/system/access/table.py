@@ -47,7 +47,6 @@ class Row:
     version: str = "latest"
     ok: int | None = None
     headers: dict | None = None
-    shows_hosts: bool = False
     colleague: int | str | None = None
 
 

@@ -24,7 +24,7 @@ def test_each_caller_gets_the_expected_status(world, row):
             world.reset()
         status = OK if response.status_code < 400 else response.status_code
         assert status == ((row.ok or OK) if expected == OK else expected), (caller, response.text)
-        assert caller == "admin" or row.shows_hosts or HOST not in response.text
+        assert caller == "admin" or HOST not in response.text
         assert caller != "stranger" or not reads or PRIVATE not in response.text
 
 

@@ -35,15 +35,7 @@ def accelerator(world):
 
 ROWS = [
     *gets(ANY_USER, A, "/device_profiles", "/device_profiles/<profile>", "/accelerator_requests"),
-    *gets(
-        ANY_USER,
-        A,
-        "/devices",
-        "/devices/<accelerator>",
-        "/deployables",
-        "/deployables/<accelerator>",
-        shows_hosts=True,
-    ),
+    *gets(ADMIN, A, "/devices", "/devices/<accelerator>", "/deployables", "/deployables/<accelerator>"),
     Row(f"POST {A}/devices/<accelerator>/enable", ADMIN),
     Row(f"POST {A}/device_profiles", ADMIN, NEW),
     Row(f"DELETE {A}/device_profiles/<profile>", ADMIN),
