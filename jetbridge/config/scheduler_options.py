@@ -21,7 +21,8 @@ _PLACEMENT = service_options(
     "placement",
     endpoint=(
         "URL of the Placement to use, such as http://controller:8778. If neither this nor auth_url is set,"
-        " `jetbridge up` runs its own. Separate services must set it; `jetbridge placement` serves one. The whole"
+        " `jetbridge up` runs its own. Separate services must set it; `jetbridge placement` serves one. Beyond"
+        " loopback, that needs an https:// URL here, or insecure = true to take passwords in clear. The whole"
         " section is read only from files named jetbridge*.conf."
     ),
     example="http://controller:8778",

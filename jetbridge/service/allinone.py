@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import logging
 from pathlib import Path
-from urllib.parse import urlsplit
 
-from jetbridge.api.middleware.guards import check_encrypted, check_listen
+from jetbridge.api.middleware.guards import api_has_tls, check_encrypted, check_listen
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings, naming_origin
@@ -126,8 +125,7 @@ class AllInOne(Process):
     def _placement_listen(self) -> str:
         """Placement's own port has neither TLS nor Keystone. With either, clients use the API's /placement."""
         settings = self.settings
-        has_tls = settings.api_ssl_cert_file or urlsplit(settings.api_public_endpoint or "").scheme == "https"
-        return "127.0.0.1" if has_tls or settings.auth_strategy == "keystone" else self._listen
+        return "127.0.0.1" if api_has_tls(settings) or settings.auth_strategy == "keystone" else self._listen
 
     def _refuse_lost_databases(self, embeds_placement: bool) -> None:
         if self.settings.database_connection in (None, self.state.database_url):

@@ -7,10 +7,11 @@ from pathlib import Path
 from jetbridge.api.middleware.guards import check_encrypted, check_listen
 from jetbridge.config.fleet import Fleet
 from jetbridge.config.settings import Settings, naming_origin
+from jetbridge.errors import InvalidConfiguration
 from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.events import EventSink, no_events
 from jetbridge.pci.alias import parse_aliases
-from jetbridge.service.http import Certificate, HttpServer
+from jetbridge.service.http import Certificate, HttpServer, leads_to
 from jetbridge.service.http_api import start_http_api
 from jetbridge.service.image_folder import require_writable
 from jetbridge.service.separate import SeparateProcess
@@ -45,9 +46,19 @@ class ApiProcess(SeparateProcess):
             aliases = parse_aliases(settings.pci_alias, pci_in_placement=settings.pci_in_placement)
         server = HttpServer(self._listen, self._port, Certificate.from_settings(settings))
         self._undo.callback(server.stop)
+        _refuse_placement_loop(settings.placement_endpoint_override, server.port)
         require_writable(settings.image_dir)
         self._open(server.port)
         with self.state.exclusive("images"):
             self.images.install_builtin()
         self._start_heartbeat()
         return start_http_api(self, server, self._listen, authenticator, aliases, self._undo.callback)
+
+
+def _refuse_placement_loop(url: str | None, port: int) -> None:
+    """The API forwards /placement to this URL."""
+    if url and leads_to(url, port):
+        raise InvalidConfiguration(
+            reason=f"[placement]endpoint_override={url} is this API, which would forward each request to itself. On"
+            " the machine that runs `jetbridge placement`, write http://127.0.0.1:8778"
+        )

@@ -49,8 +49,8 @@ class SeparateProcess(Process):
             raise InvalidConfiguration(
                 reason=f"[placement]endpoint_override is not set, and jetbridge {self.role} needs the Placement that all services share: run"
                 " `jetbridge placement` on one machine, or use an existing Placement, and write endpoint_override ="
-                " http://HOST:8778 in the"
-                " section [placement] of a file jetbridge.conf"
+                " http://127.0.0.1:8778 in the section [placement] of a file jetbridge.conf. Other machines use"
+                " https://HOST:8774/placement, which is that machine's API"
             )
         number = self.state.lock_role(self.role, self.max_processes)
         self._undo.callback(self.state.release)

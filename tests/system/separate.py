@@ -59,7 +59,8 @@ class SeparateCloud(Cloud):
     def placement_url(self) -> str:
         return super().placement_url if self.placement is None else self.placement.url
 
-    def start(self, observe: Observer = no_observer) -> None:
+    def start(self, observe: Observer = no_observer, *, placement_of_others: str | None = None) -> None:
+        """``placement_of_others`` is Placement's URL for all services but the API, which then starts first."""
         assert observe is no_observer, "an observer works only in one process"
         if not is_configured(self.settings, PLACEMENT):
             self.state.mkdir(mode=0o711, exist_ok=True)
@@ -82,6 +83,10 @@ class SeparateCloud(Cloud):
         for number, part in enumerate(parts, 1):
             hosts = [word for name in part for word in ("--host", name)]
             roles["compute" if number == 1 else f"compute-{number}"] = ["compute", *hosts]
+        if placement_of_others:
+            self.start_service("api", roles.pop("api"))
+            self.wait_ready("api")
+            self._config.write_text(self._config.read_text().replace(self.placement_url, placement_of_others))
         for role, arguments in roles.items():
             self.start_service(role, arguments)
         try:

@@ -2,17 +2,23 @@
 
 from __future__ import annotations
 
+import ssl
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+import httpx
 import pytest
 
 from jetbridge.config.settings import Settings
+from jetbridge.errors import InvalidConfiguration
+from jetbridge.service.api import ApiProcess
+from jetbridge.tls import certificates
+from tests.servers.ports import free_port
 from tests.servers.rabbitmq import RabbitNode
 from tests.system.accelerators import Accelerators, accelerator_host
-from tests.system.cloud import fleet, gpu
+from tests.system.cloud import fleet, gpu, host
 from tests.system.invariants import check_at_rest
 from tests.system.separate import SeparateCloud
 from tests.unit.api.app import PasswordFile
@@ -78,6 +84,10 @@ def test_accelerator_requests_have_the_right_owner_with_authenticated_services(
     assert shown["status"] == "ACTIVE", shown["fault"]
     assert {(arq["state"], arq["instance_uuid"]) for arq in arqs(cloud, users.bob)} == {("Bound", server)}
     assert arqs(cloud, users.eve) == []
+    for headers, name in ((users.bob, "(hidden)"), (users.root, "h1"), (users.service, "h1")):
+        first = arqs(cloud, headers)[0]
+        alone = cloud.client.get(first["links"][0]["href"], headers=headers).json()
+        assert first["hostname"] == alone["hostname"] == name
     assert len(accelerators.xml(server, "h1").hostdevs) == 2
     late = cloud.boot(flavor, imageRef=image)
     assert "No valid host" in cloud.wait(late, "ERROR")["fault"]["message"]
@@ -103,3 +113,46 @@ def test_accelerator_requests_have_the_right_owner_with_authenticated_services(
         cloud.wait_gone(each)
     accelerators.check_nothing_left()
     check_at_rest(cloud)
+
+
+@pytest.mark.slow
+def test_other_machines_reach_placement_through_the_api_with_tls(
+    tmp_path: Path, rabbit: RabbitNode, users: Users, request: pytest.FixtureRequest
+) -> None:
+    authority = certificates.new_authority()
+    pair = certificates.new_server(authority, ["127.0.0.1"])
+    ca, cert, key = (tmp_path / name for name in ("ca.pem", "cert.pem", "key.pem"))
+    for path, text in ((ca, authority.certificate), (cert, pair.certificate), (key, pair.key)):
+        path.write_text(text)
+    login = {"auth_type": "http_basic", "username": "jetbridge", "password": "s", "cafile": str(ca)}
+    logins = {f"{group}_{name}": value for group in ("placement", "cyborg") for name, value in login.items()}
+    settings = replace(users.settings, api_ssl_cert_file=str(cert), api_ssl_key_file=str(key), **logins)
+    cloud = SeparateCloud(tmp_path, rabbit, settings, in_pairs=False)
+    url = f"https://127.0.0.1:{cloud.port}"
+    cloud.settings = replace(cloud.settings, cyborg_endpoint_override=f"{url}/accelerator/v2")
+    in_placement = {"pci": {"report_in_placement": True}, "filter_scheduler": {"pci_in_placement": True}}
+    cloud.write_fleet(fleet(host("h1", [gpu(1)]), **in_placement))
+    request.addfinalizer(cloud.stop)
+    cloud.start(placement_of_others=f"{url}/placement")
+    cloud.client = httpx.Client(
+        base_url=cloud.client.base_url,
+        headers={**cloud.client.headers, **users.root},
+        verify=ssl.create_default_context(cafile=ca),
+        timeout=60,
+    )
+    cloud.wait_hosts_reported()
+
+    flavor = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
+    server = cloud.wait(cloud.boot(flavor), "ACTIVE")["id"]
+    allocations = f"{url}/placement/allocations/{server}"
+    assert len(cloud.client.get(allocations).json()["allocations"]) == 2
+    assert "No valid host" in cloud.wait(cloud.boot(flavor), "ERROR")["fault"]["message"]
+    cloud.delete(server)
+    cloud.until(lambda: not cloud.client.get(allocations).json()["allocations"], "the allocation is removed")
+
+
+def test_an_api_does_not_forward_placement_to_itself(tmp_path: Path) -> None:
+    port = free_port()
+    settings = Settings(placement_endpoint_override=f"http://127.0.0.1:{port}/placement")
+    with pytest.raises(InvalidConfiguration, match=r"is this API.*http://127.0.0.1:8778"):
+        ApiProcess(settings, None, tmp_path, port=port).start()

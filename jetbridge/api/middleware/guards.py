@@ -67,24 +67,48 @@ def check_listen(settings: Settings, listen: str) -> None:
     )
 
 
+def api_has_tls(settings: Settings) -> bool:
+    """Return whether the API has a certificate, or a proxy that has one."""
+    return bool(settings.api_ssl_cert_file) or _is_https(settings.api_public_endpoint)
+
+
 def check_encrypted(settings: Settings, listen: str) -> None:
     """Refuse to take passwords and tokens in clear from a network, unless the admin has named the API's address."""
-    if is_loopback(listen) or settings.api_ssl_cert_file or settings.api_public_endpoint:
-        return
-    raise InvalidConfiguration(
-        reason=f"listen={listen} can be reached from other machines, so passwords and tokens would cross the network"
-        " unencrypted. In section [api], set ssl_cert_file and ssl_key_file, or name your TLS proxy with"
-        " public_endpoint = https://HOST. To accept the risk, set public_endpoint = http://HOST:PORT"
-    )
+    if not api_has_tls(settings):
+        _refuse_clear_passwords(
+            settings,
+            listen,
+            "In section [api], set ssl_cert_file and ssl_key_file, or name your TLS proxy with public_endpoint ="
+            " https://HOST. To accept the risk, set public_endpoint = http://HOST:PORT",
+        )
 
 
 def check_placement_listen(settings: Settings, listen: str) -> None:
-    """Placement's own port has no TLS, so it takes passwords from a network only if the admin has named its address."""
-    if not (is_loopback(listen) or settings.placement_endpoint_override):
-        raise InvalidConfiguration(
-            reason=f"listen={listen} can be reached from other machines, and Placement's port is not encrypted. Set"
-            " [placement]endpoint_override to your TLS proxy, or on a private network to http://HOST:PORT"
+    """Apply the API's rule to Placement's own port, which has no TLS.
+
+    An ``http://`` address is no choice here, because separate services cannot start without an address.
+    """
+    if not (_is_https(settings.placement_endpoint_override) or settings.placement_insecure):
+        _refuse_clear_passwords(
+            settings,
+            listen,
+            "Listen on 127.0.0.1, and give other machines [placement]endpoint_override = https://HOST:8774/placement,"
+            " which is this machine's API. To accept the risk, set insecure = true in section [placement]",
         )
+
+
+def _refuse_clear_passwords(settings: Settings, listen: str, fix: str) -> None:
+    """Raise for a port without TLS that a network reaches, unless the admin has given the API an ``http://`` address."""
+    is_chosen = settings.api_public_endpoint and not api_has_tls(settings)
+    if not (is_loopback(listen) or is_chosen):
+        raise InvalidConfiguration(
+            reason=f"listen={listen} can be reached from other machines, so passwords and tokens would cross the"
+            f" network unencrypted. {fix}"
+        )
+
+
+def _is_https(url: str | None) -> bool:
+    return urlsplit(url or "").scheme == "https"
 
 
 def check_auth_is_chosen(settings: Settings) -> None:

@@ -141,7 +141,7 @@ def placement(
         str,
         typer.Option(
             "--listen",
-            help="Listen address. A non-loopback address needs passwords and \\[placement]endpoint_override.",
+            help="Listen address. The port has no TLS, so other machines use the API's /placement.",
         ),
     ] = "127.0.0.1",
     port: Annotated[

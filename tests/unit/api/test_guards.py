@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -115,12 +116,26 @@ def test_passwords_cross_a_network_in_clear_only_by_choice(strategy: str) -> Non
     check_encrypted(replace(plain, api_public_endpoint="http://gpu.example:8774"), "0.0.0.0")
 
 
-def test_the_certificate_of_the_api_does_not_open_the_port_of_placement() -> None:
-    with_tls = Settings(api_ssl_cert_file="cert.pem", api_public_endpoint="https://gpu.example")
-    check_placement_listen(with_tls, "127.0.0.1")
-    with pytest.raises(InvalidConfiguration, match=r"not encrypted.*endpoint_override"):
-        check_placement_listen(with_tls, "0.0.0.0")
-    check_placement_listen(replace(with_tls, placement_endpoint_override="http://ctl.example:8778"), "0.0.0.0")
+@pytest.mark.parametrize("endpoint", [None, "http://ctl.example:8778", "http://127.0.0.1:8778"])
+@pytest.mark.parametrize(
+    "api",
+    [
+        {},
+        {"api_public_endpoint": "https://proxy.example"},
+        {"api_ssl_cert_file": "cert.pem", "api_public_endpoint": "https://ctl.example:8774"},
+    ],
+)
+def test_placement_takes_passwords_from_a_network_only_by_choice(api: dict[str, Any], endpoint: str | None) -> None:
+    settings = Settings(placement_endpoint_override=endpoint, **api)
+    check_placement_listen(settings, "127.0.0.1")
+    with pytest.raises(InvalidConfiguration, match=r"unencrypted.*/placement.*insecure = true"):
+        check_placement_listen(settings, "0.0.0.0")
+    check_placement_listen(replace(settings, placement_endpoint_override="https://proxy.example:8778"), "0.0.0.0")
+    check_placement_listen(replace(settings, placement_insecure=True), "0.0.0.0")
+
+
+def test_the_choice_of_clear_passwords_for_the_api_covers_placement() -> None:
+    check_placement_listen(Settings(api_public_endpoint="http://ctl.example:8774"), "0.0.0.0")
 
 
 @pytest.mark.parametrize(
