@@ -136,6 +136,7 @@ class ComputeAgent:
         self._restore_report.refresh()
         self.host.connection.subscribe(self._on_event)
         self.host.bus.serve(TOPIC, self.handlers(), server=self.host.name)
+        self.host.routed_network.request_if_missing()
         self._start_cleaning()
         self._queue_report(self.providers.run)
         self._run_in_background(self._run_start_checks)
@@ -394,8 +395,8 @@ class ComputeAgent:
 
     def _check_network(self, context: RequestContext, payload: payloads.Empty) -> replies.HostRoutes:
         """Say whether the host could serve the routed network, and list the subnets that it uses."""
-        routing = self.host.connection.routing
-        return {"subnets": list(routing.facts().subnets), "problem": "; ".join(routing.obstacles()) or None}
+        subnets = list(self.host.connection.routing.facts().subnets)
+        return {"subnets": subnets, "problem": "; ".join(self.host.routed_network.obstacles()) or None}
 
     def _join_network(self, context: RequestContext, payload: payloads.Empty) -> replies.HostRoutes:
         """Set up the routed network now, if there is one, and list the subnets that the host uses otherwise."""

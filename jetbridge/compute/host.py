@@ -94,6 +94,10 @@ class AgentHost:
     def drivers(self) -> tuple[DeviceDriver, ...]:
         return tuple(create(self) for create in self.driver_types)
 
+    def is_real(self) -> bool:
+        """Ask the host. A simulated one has no processes."""
+        return bool(self.files.list_dir("/proc"))
+
     def check_link(self) -> None:
         """Raise ``LinkLost`` as a host call would. The host's next session waits for all threads of this one."""
         if self.joined and self.stopping.is_set():

@@ -15,7 +15,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.model import host_network_plan as plan
 from jetbridge.model.host_network import KEY_PATTERN, HostFacts, LocalNetwork, Peer
-from jetbridge.model.routed import RoutedState
+from jetbridge.model.routed import HOST_NETWORK, RoutedState
 
 if TYPE_CHECKING:
     from jetbridge.compute.host import AgentHost
@@ -24,6 +24,10 @@ logger = logging.getLogger(__name__)
 
 RETRY_SECONDS = 5.0
 MAX_PROBLEM_CHARACTERS = 500
+EARLIER_NETWORK = (
+    "it has the routed network of an earlier database, whose guests another subnet would cut off. Run"
+    " `jetbridge network adopt`, and repeat an earlier --subnet"
+)
 
 
 class NetworkSync:
@@ -42,6 +46,23 @@ class NetworkSync:
     def start(self, background: Callable[[Callable[[], None]], None]) -> None:
         self._background = background
         self.reconcile()
+
+    def request_if_missing(self) -> None:
+        """On a real host, have the API create the routed network. Call it once the agent answers the API's check."""
+        host = self._host
+        if host.neutron is not None or self.is_offered:
+            return
+        with host.database.read() as conn:
+            is_missing = routed.can_request_adoption(conn)
+        if is_missing and host.is_real():
+            host.database.write(routed.request_adoption)
+
+    def obstacles(self) -> list[str]:
+        """Say why the routed network should not be created without an admin."""
+        connection = self._host.connection
+        if any(each.name == HOST_NETWORK and each.active for each in connection.networks()):
+            return [EARLIER_NETWORK]
+        return list(connection.routing.obstacles())
 
     def stop(self) -> None:
         self._background = None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from enum import Enum
 from typing import Literal
 
 import sqlalchemy as sa
@@ -34,6 +35,13 @@ _LOG = routed_changes.insert()
 _SINCE = sa.select(_c.kind, _c.subject).where(_c.revision > sa.bindparam("since"))
 
 
+class AdoptionRequest(Enum):
+    """The ID of the row in ``pending_adoption``."""
+
+    UPGRADE = 1
+    HOST = 2
+
+
 def lock(conn: Connection) -> None:
     """Wait for other transactions that change addresses, security groups or floating IPs. Take it before a port's lock."""
     locks.acquire(conn, "network")
@@ -57,9 +65,21 @@ def create(conn: Connection, cidr: str, *, mtu: int = DEFAULT_MTU) -> RoutedNetw
     return RoutedNetwork(cidr, mtu)
 
 
-def is_adoption_pending(conn: Connection) -> bool:
-    """Return whether an upgrade has asked for the routed network, and that does not exist yet."""
-    return conn.scalar(sa.select(pending_adoption.c.id)) is not None and get(conn) is None
+def adoption_request(conn: Connection) -> AdoptionRequest | None:
+    """Return what has asked for the routed network, unless that exists."""
+    request = conn.scalar(sa.select(pending_adoption.c.id))
+    return None if request is None or get(conn) is not None else AdoptionRequest(request)
+
+
+def can_request_adoption(conn: Connection) -> bool:
+    return get(conn) is None and adoption_request(conn) is None
+
+
+def request_adoption(conn: Connection) -> None:
+    """Ask the API for the routed network, on behalf of a real host."""
+    lock(conn)
+    if can_request_adoption(conn):
+        conn.execute(pending_adoption.insert().values(id=AdoptionRequest.HOST.value))
 
 
 def adoption_obstacle(conn: Connection) -> str | None:

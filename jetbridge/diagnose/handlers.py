@@ -29,7 +29,7 @@ def diagnosis_handlers(host: AgentHost) -> dict[str, Handler]:
         with host.database.read() as conn:
             records = device_health.of_node(conn, compute_nodes.of_host(conn, host.name).id)
         holds = {address: each.hold for address, each in records.items() if each.hold}
-        is_real = bool(host.files.list_dir("/proc"))
+        is_real = host.is_real()
         machine, folders = Machine(host.name, host.settings, holds=holds), host.connection.folders
         machine.findings += helper_findings(host.name, helper_problem(host.files))
         machine.findings += sync_findings(host.name, host.routed_network.problem)

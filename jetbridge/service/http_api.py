@@ -8,7 +8,7 @@ from functools import partial
 
 from jetbridge.api.admin_notices import FaultWatch
 from jetbridge.api.app import create_app
-from jetbridge.api.jetbridge.network_adoption import adopt_after_upgrade
+from jetbridge.api.jetbridge.network_adoption import adopt_if_requested
 from jetbridge.api.services import ApiServices
 from jetbridge.config.sessions import is_configured
 from jetbridge.files.backup_notes import BackupNotes
@@ -26,6 +26,8 @@ from jetbridge.service.statedir import write_clouds
 logger = logging.getLogger(__name__)
 
 ADOPTION_SECONDS = 60.0
+FIRST_ADOPTION_SECONDS = 2.0
+"""How often the API looks for the request of a first host, which soon takes servers."""
 PASSWORD_FILE_SECONDS = 2.0
 """How often an idle service looks for an edit of the password file."""
 
@@ -72,9 +74,10 @@ def start_http_api(
     )
     on_stop(sending.outbox.stop)
     sending.start()
-    adopt_network = partial(adopt_after_upgrade, app.state.services)
+    adopt_network = partial(adopt_if_requested, app.state.services)
     adopt_network()  # before the first request for a server
     process.ticker.add("network adoption", ADOPTION_SECONDS, adopt_network)
+    process.ticker.add("first network adoption", FIRST_ADOPTION_SECONDS, partial(adopt_network, may_retry=False))
     on_stop(server.stop)
     server.start(app, settings)
     process.app = app

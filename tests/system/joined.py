@@ -74,12 +74,15 @@ class JoinedCloud(Cloud):
         credentials.redeem(token, credential)
         self.credentials[token.host] = credential
 
+    def open_host(self, host):
+        return open_fleet_host(host, self.state / "sim")
+
     def start_host(self, name, change=lambda agent: None):
         if name not in self.credentials:
             self.join(self._stored_token(name))
         fleet = load_fleet(self.fleet_file)
         (host,) = (each for each in fleet.hosts if each.name == name)
-        connection, files = open_fleet_host(host, self.state / "sim")
+        connection, files = self.open_host(host)
         self._hypervisors[name] = connection
         settings = apply_overrides(fleet_settings(self.settings, fleet), host.config, name)
         connection.volumes = SimulatedVolumes(connection.disks, settings.volume_dir)

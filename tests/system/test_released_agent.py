@@ -2,7 +2,7 @@
 
 import pytest
 
-from jetbridge.api.jetbridge.network_adoption import adopt_after_upgrade
+from jetbridge.api.jetbridge.network_adoption import adopt_if_requested
 from jetbridge.cli.main import run
 from jetbridge.service.host_process import link_state
 from tests.kill.joined import cut
@@ -77,7 +77,7 @@ def test_the_routed_network_waits_for_its_upgrade_or_for_an_admin(tmp_path_facto
     with mixed_cloud(unpack(PREVIOUS_RELEASE, tmp_path_factory.mktemp("release")), tmp_path_factory) as cloud:
         assert not cloud.sql("SELECT 1 FROM routed_network")
         cloud.execute_sql("INSERT INTO pending_adoption (id) VALUES (1)")  # as the upgrade leaves it
-        adopt_after_upgrade(cloud.service.app.state.services)
+        adopt_if_requested(cloud.service.app.state.services)
         status = output("status")
         assert "old cannot serve the routed network yet" in status
         assert "Upgrade Jetbridge on old" in status

@@ -1,4 +1,4 @@
-"""Creates the routed network, which becomes ``default``: on an admin's request, or by itself after an upgrade."""
+"""Creates the routed network, which becomes ``default``: on an admin's request, or after an upgrade or a first host."""
 
 from __future__ import annotations
 
@@ -68,17 +68,27 @@ def adopt(body: Adoption, call: ComputeCall) -> NetworkAdoption:
     return {"cidr": cidr, "changed": is_new, "hosts": views, "unfiltered_ports": left}
 
 
-def adopt_after_upgrade(api: ApiServices) -> None:
-    """Create the routed network if an upgrade has asked for it and every host can serve it. Otherwise record why not."""
+def adopt_if_requested(api: ApiServices, *, may_retry: bool = True) -> None:
+    """Create the routed network if an upgrade or a real host has asked for it, and every host can serve it.
+
+    Otherwise record the obstacle. Without ``may_retry``, no host is asked again once there is one.
+    """
     with api.database.read() as conn:
-        is_pending, known_obstacle = routed.is_adoption_pending(conn), routed.adoption_obstacle(conn)
-    if not is_pending:
+        if not _is_wanted(routed.adoption_request(conn), api.settings.auth_strategy):
+            return
+        known_obstacle = routed.adoption_obstacle(conn)
+    if known_obstacle and not may_retry:
         return
     obstacle = None if api.neutron is not None else _try_to_adopt(api)
     if obstacle != known_obstacle:
         api.database.write(lambda conn: routed.set_adoption_obstacle(conn, obstacle))
         if obstacle:
             logger.warning("New servers still get an unfiltered network: %s", obstacle)
+
+
+def _is_wanted(request: routed.AdoptionRequest | None, auth_strategy: str) -> bool:
+    """A new site whose admin has made every caller an admin has no projects to keep apart."""
+    return request is not None and (request is routed.AdoptionRequest.UPGRADE or auth_strategy != "none")
 
 
 def _try_to_adopt(api: ApiServices) -> str | None:

@@ -81,7 +81,7 @@ routed_network = Table(
     Column("revision", BigInteger, nullable=False),
 )
 
-# One row from the upgrade of an installation without the routed network, until that is adopted.
+# One row while an installation waits for the routed network. An upgrade or the first real host adds it.
 pending_adoption = Table(
     "pending_adoption",
     metadata,
