@@ -82,6 +82,11 @@ def update(conn: Connection, image: Image, *, now: datetime | None = None) -> No
         raise NotFound(f"No image found with ID {image.id}")
 
 
+def pass_on(conn: Connection, image_id: str, user_id: str) -> None:
+    """Give the image to another user. Do nothing if it is not stored here, as with Glance."""
+    conn.execute(images.update().where(_t.id == image_id).values(user_id=user_id))
+
+
 def delete(conn: Connection, image_id: str) -> None:
     """Raises ``NotFound``."""
     if conn.execute(images.delete().where(_t.id == image_id)).rowcount == 0:

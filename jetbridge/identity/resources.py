@@ -106,17 +106,20 @@ def read(conn: Connection, people: People, user_id: str, name: str) -> Resources
         sorted(servers.find(conn, ServerFilter(user_id=user_id)), key=lambda each: (each.display_name, each.uuid)),
         sorted(own_volumes, key=lambda each: (each.name or "", each.id)),
         [each for each in reservations.current(conn, utcnow()) if each.user == user_id],
-        _images(conn, vacated, servers_ever),
+        _images(conn, user_id, vacated, servers_ever),
         [each for each in floating_ips.listing(conn) if each.project_id in vacated],
         [each.name for each in keypairs.find(conn, user_id)],
         vacated,
     )
 
 
-def _images(conn: Connection, projects: Container[str], server_uuids: Container[str]) -> list[Image]:
-    """Return the images of these projects, and the snapshots of these servers."""
-    listed = images.listing(conn)
-    return [each for each in listed if each.owner in projects or each.properties.get("instance_uuid") in server_uuids]
+def _images(conn: Connection, user_id: str, projects: Container[str], server_uuids: Container[str]) -> list[Image]:
+    """Return the user's images, those of these projects, and the snapshots of these servers."""
+    return [
+        each
+        for each in images.listing(conn)
+        if each.user_id == user_id or each.owner in projects or each.properties.get("instance_uuid") in server_uuids
+    ]
 
 
 def held_gpus(conn: Connection) -> Counter[str]:

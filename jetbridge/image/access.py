@@ -29,11 +29,23 @@ def require_change(context: RequestContext, image: Image) -> None:
         raise Forbidden(reason=f"image {image.id} belongs to another project")
 
 
-def require_visibility(context: RequestContext, visibility: Visibility) -> None:
+def may_delete(context: RequestContext, image: Image) -> bool:
+    return may_change(context, image) and allowed(context, "delete_image", user=image.user_id)
+
+
+def require_delete(context: RequestContext, image: Image) -> None:
+    """Like ``require_change``, and raises ``Forbidden`` for a colleague's image."""
+    require_change(context, image)
+    require(context, "delete_image", user=image.user_id)
+
+
+def require_visibility(context: RequestContext, image: Image, visibility: Visibility) -> None:
     """Raise ``Forbidden`` unless the policy allows this visibility. By default only admins make images public."""
+    is_widened = image.visibility not in (visibility, Visibility.PUBLIC)
+    user = image.user_id if is_widened else None
     if visibility is Visibility.COMMUNITY:
-        require(context, "communitize_image")
-    if visibility is Visibility.PUBLIC and not allowed(context, "publicize_image"):
+        require(context, "communitize_image", user=user)
+    if visibility is Visibility.PUBLIC and not allowed(context, "publicize_image", user=user):
         raise Forbidden(
             reason="visibility=public needs the role admin; visibility=community also lets every project use the image"
         )

@@ -13,7 +13,7 @@ from jetbridge.db import images as rows
 from jetbridge.db.paging import EVERYTHING, Page
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.image import fields
-from jetbridge.image.access import may_use, require_change, require_use
+from jetbridge.image.access import may_use, require_change, require_delete, require_use
 from jetbridge.image.client import ImageClient
 from jetbridge.image.store import ImageDirectory
 from jetbridge.model.context import RequestContext
@@ -64,7 +64,7 @@ class EmbeddedCatalog:
 
     def delete(self, context: RequestContext, image_id: str) -> None:
         require(context, "delete_image")
-        require_change(context, self.directory.get(image_id))
+        require_delete(context, self.directory.get(image_id))
         self.directory.delete(image_id, project=context.project_scope)
 
 

@@ -14,6 +14,7 @@ from jetbridge.image.access import require_visibility
 from jetbridge.image.formats import DISK_FORMATS
 from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, ImageStatus, Visibility
+from jetbridge.model.prepared_image import Prepared
 from jetbridge.policy.engine import require
 
 CONTAINER_FORMATS = ("bare", "ami", "aki", "ari")
@@ -62,7 +63,7 @@ def new_image(context: RequestContext, body: Mapping[str, Any], image_id: str) -
     new_id = fields.pop("id", image_id)
     if not _is_uuid(new_id):
         raise Invalid(reason=f"id={new_id!r} is not a UUID: write 8-4-4-4-12 hexadecimal digits in lower case")
-    image = Image(id=new_id, owner=context.project, status=ImageStatus.QUEUED, created_at=datetime.min)
+    image = Image(new_id, context.project, ImageStatus.QUEUED, datetime.min, user_id=context.user)
     for name, value in fields.items():
         image = with_field(context, image, name, value)
     return image
@@ -77,13 +78,10 @@ def with_field(context: RequestContext, image: Image, name: str, value: Any) -> 
             return replace(image, name=None if value is None else _text(name, value))
         case "visibility":
             visibility = Visibility(_one_of(name, value, tuple(Visibility)))
-            require_visibility(context, visibility)
+            require_visibility(context, image, visibility)
             return replace(image, visibility=visibility)
         case "owner":
-            owner = _text(name, value)
-            if owner != image.owner:
-                require(context, "modify_image:owner")
-            return replace(image, owner=owner)
+            return _in_project(context, image, _text(name, value))
         case "container_format":
             return replace(image, container_format=None if value is None else _one_of(name, value, CONTAINER_FORMATS))
         case "disk_format":
@@ -105,6 +103,14 @@ def with_field(context: RequestContext, image: Image, name: str, value: Any) -> 
             f" {limits.IMAGE_PROPERTY_TEXT.maximum} are allowed"
         )
     return replace(image, properties=limits.IMAGE_PROPERTIES.check(properties))
+
+
+def _in_project(context: RequestContext, image: Image, project: str) -> Image:
+    """An image that is handed to another project belongs to all its members. A prepared one stays its admin's."""
+    if project == image.owner:
+        return image
+    require(context, "modify_image:owner")
+    return replace(image, owner=project, user_id=image.user_id if Prepared.of(image.properties) else None)
 
 
 def patched(context: RequestContext, image: Image, operations: Any) -> Image:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
@@ -82,15 +82,16 @@ class Subject:
 def subjects(
     control_plane: Record,
     servers: Iterable[Server],
-    volumes: Iterable[LocalVolume],
+    volumes: Sequence[LocalVolume],
     records: Mapping[str, Record],
     now: datetime,
 ) -> Iterator[Subject]:
     """Yield everything that has data, with the control plane last: it must know all that a night has saved."""
+    volume_owners = {each.id: each.user_id for each in volumes}
 
     def subject(key: str, kind: Kind, name: str | None, owner: Server | LocalVolume | None, since: datetime) -> Subject:
         record = records.get(key) or Record(key, kind, now)
-        opted_out = isinstance(owner, Server) and is_opted_out(owner)
+        opted_out = isinstance(owner, Server) and is_opted_out(owner, volume_owners)
         overdue = not opted_out and now - (record.saved_at or max(since, control_plane.created_at)) > RECENT
         project, user = (owner.project_id, owner.user_id) if owner else (None, None)
         attached = owner.attached_volumes if isinstance(owner, Server) else ()
@@ -107,19 +108,26 @@ def subjects(
     yield subject(control_plane.id, Kind.CONTROL_PLANE, None, None, control_plane.created_at)
 
 
-def left_out(servers: Iterable[Server]) -> Iterator[tuple[Server, str]]:
+def left_out(servers: Iterable[Server], volumes: Iterable[LocalVolume]) -> Iterator[tuple[Server, str]]:
     """Yield each built server that the nightly backup does not save, with the reason."""
+    volume_owners = {each.id: each.user_id for each in volumes}
     for server in servers:
         if server.launched_at is None or server.task_state is TaskState.DELETING:
             continue
         if not has_local_disks(server):
             yield server, "its root disk is in Cinder, or is detached"
-        elif is_opted_out(server):
+        elif is_opted_out(server, volume_owners):
             yield server, f"it has {BACKUP_KEY}=false, which also applies to its volumes"
 
 
-def is_opted_out(server: Server) -> bool:
-    return not lenient_bool(server.metadata.get(BACKUP_KEY, "true"))
+def asks_for_no_backup(metadata: Mapping[str, str]) -> bool:
+    return not lenient_bool(metadata.get(BACKUP_KEY, "true"))
+
+
+def is_opted_out(server: Server, volume_owners: Mapping[str, str]) -> bool:
+    """An attached volume is saved only with its server, so a server with someone else's volume cannot opt out."""
+    owners = {volume_owners.get(str(each.volume_id), server.user_id) for each in server.attached_volumes}
+    return asks_for_no_backup(server.metadata) and owners <= {server.user_id}
 
 
 def has_local_disks(server: Server) -> bool:

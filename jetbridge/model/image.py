@@ -27,6 +27,8 @@ class Image:
 
     ``checksum`` is the data's MD5, and ``os_hash_value`` is its hash by ``os_hash_algo``. ``properties`` are the
     custom keys that users set, such as ``hw_machine_type``.
+
+    ``owner`` is its project. ``user_id`` is the user who may delete or publish it; with None, every member may.
     """
 
     id: str
@@ -49,3 +51,4 @@ class Image:
     tags: tuple[str, ...] = ()
     updated_at: datetime | None = None
     os_hidden: bool = False
+    user_id: str | None = None

@@ -30,7 +30,7 @@ BASE: Mapping[str, str] = {
 """Rules that other rules and policy files refer to."""
 
 WITH_KEYSTONE: Mapping[str, str] = {"may_destroy": MEMBER}
-"""The defaults that differ with Keystone. As in Nova and Cinder, servers and volumes then belong to their project."""
+"""The defaults that differ with Keystone. As in OpenStack, servers, volumes and images then belong to their project."""
 
 
 def _each(prefix: str, check: str, *names: str) -> dict[str, str]:
@@ -45,12 +45,12 @@ def _nova(resource: str, check: str, *actions: str) -> dict[str, str]:
 COMPUTE: Mapping[str, str] = {
     **_nova("servers", READER, "index", "detail", "show"),
     **_nova("servers", MEMBER, "create", "update", "start", "stop", "reboot"),
-    **_nova("servers", DESTROYER, "delete", "rebuild", "revert_resize"),
+    **_nova("servers", DESTROYER, "delete", "rebuild", "confirm_resize", "revert_resize"),
     **_nova("servers", MEMBER, "create:attach_network", "create:zero_disk_flavor"),
     **_nova("servers", ADMIN, "index:get_all_tenants", "detail:get_all_tenants", "allow_all_filters"),
     **_nova("servers", ADMIN, "create:forced_host", "show:host_status", "show:fault_details"),
     "compute:servers:create:requested_destination": ADMIN,
-    **_nova("servers", MEMBER, "create_image", "resize", "confirm_resize"),
+    **_nova("servers", MEMBER, "create_image", "resize"),
     **_nova("os-pause-server", MEMBER, "pause", "unpause"),
     **_nova("os-rescue", MEMBER),
     **_nova("os-unrescue", MEMBER),
@@ -117,7 +117,8 @@ COMPUTE: Mapping[str, str] = {
 IMAGE: Mapping[str, str] = {
     **_each("", READER, "get_images", "get_image"),
     "download_image": MEMBER,
-    **_each("", MEMBER, "add_image", "modify_image", "delete_image", "upload_image", "communitize_image"),
+    **_each("", MEMBER, "add_image", "modify_image", "upload_image"),
+    **_each("", DESTROYER, "delete_image", "communitize_image"),
     **_each("", ADMIN, "publicize_image", "modify_image:owner"),
 }
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from jetbridge.db import holdings, notices, servers, wanted_servers
+from jetbridge.db import holdings, images, notices, servers, wanted_servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.model import causes
@@ -16,9 +16,11 @@ from jetbridge.steps import joint_notices
 
 
 def change(conn: Connection, server: Server, user_id: str) -> Server:
-    """Pass on the server, its further use and its standing warnings. Lock its host first."""
+    """Pass on the server, its shelved disk, its further use and its standing warnings. Lock its host first."""
     asker_id = None if server.asker_id == user_id else server.asker_id
     servers.update(conn, server.uuid, user_id=user_id, asker_id=asker_id)
+    if server.shelved_image is not None:
+        images.pass_on(conn, server.shelved_image, user_id)
     holdings.pass_on(conn, server.uuid, user_id, server.project_id, utcnow())
     notices.pass_on(conn, server.uuid, user_id)
     wanted_servers.unmark(conn, [server.uuid])  # the queue then tells the new owner, unless only they wait

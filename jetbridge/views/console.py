@@ -29,6 +29,11 @@ class ImageChoices(TypedDict):
     images: list[ImageChoice]
 
 
+class DeletableImages(TypedDict):
+    images: list[str]
+    """Their IDs."""
+
+
 class NetworkChoice(TypedDict):
     id: str
     name: str

@@ -45,8 +45,8 @@ class UserResources(TypedDict):
     reservations: list[OwnedReservation]
     """Those that have not ended."""
     images: list[OwnedResource]
-    """Images belong to projects. These are the snapshots of the user's servers, and all images of a project that the
-    user has left without members."""
+    """The user's own, the snapshots of the user's servers, and all images of a project that the user has left without
+    members."""
     floating_ips: list[OwnedResource]
     """Those of a project that the user has left without members. ``name`` is the address."""
     key_pairs: list[str]

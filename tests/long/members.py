@@ -288,7 +288,8 @@ class Members:
             return
         may_destroy = user in (ADMIN, server.owner)
         assert "delete" in offered or not may_destroy, f"{user} cannot delete {server}"
-        assert may_destroy or not {"delete", "force-delete", "rebuild", "revert"} & {*offered}, f"{user}, {server}"
+        for_the_owner = {"delete", "force-delete", "rebuild", "confirm", "revert"}
+        assert may_destroy or not for_the_owner & {*offered}, f"{user}, {server}"
         if server.vm_state in ("active", "rescued") and not (server.task_state or is_stranded):
             assert "stop" in offered, f"{user} cannot stop {server}"
 

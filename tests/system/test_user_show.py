@@ -25,7 +25,7 @@ def test_a_move_and_a_removal_name_what_stays_and_the_next_command(site):
     site.add_image("notes", "bo", visibility="private")
     shown = site.user("show", "bo")
     assert shown.out.startswith("bo is in project =speech\n")
-    assert (f"running, holds 1 GPU  {train}" in shown.out, "notes" in shown.out, shown.err) == (True, False, "")
+    assert (f"running, holds 1 GPU  {train}" in shown.out, "notes" in shown.out, shown.err) == (True, True, "")
     assert site.user("set", "ana", "--project", "lab").err == ""
 
     moved = site.user("set", "bo", "--project", "vision")

@@ -17,10 +17,13 @@ from jetbridge.api.fields import Body, Metadata, MetadataKey, MetadataValue, Tag
 from jetbridge.api.policy import needs
 from jetbridge.db import server_labels as labels
 from jetbridge.db.connection import Connection
-from jetbridge.errors import Invalid, NotFound
+from jetbridge.errors import Forbidden, Invalid, NotFound
 from jetbridge.extra_specs.server_properties import refuse_flavor_keys
+from jetbridge.model.admission import DESTROY_RULE
+from jetbridge.model.backup import BACKUP_KEY, asks_for_no_backup
 from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.server import Server
+from jetbridge.policy.engine import allowed
 from jetbridge.quota.resources import METADATA_ITEMS
 
 router = APIRouter(tags=["servers"])
@@ -43,10 +46,20 @@ class MetadataItem(Body):
         return self.meta
 
 
+def _require_owner_to_end_backups(call: Call, server: Server, values: dict[str, str]) -> None:
+    ends_backups = asks_for_no_backup(values) and not asks_for_no_backup(server.metadata)
+    if ends_backups and not allowed(call.context, DESTROY_RULE, server.project_id, server.user_id):
+        raise Forbidden(
+            f"Only its owner or an administrator may set {BACKUP_KEY}={values[BACKUP_KEY]} on server {server.uuid},"
+            " because that ends its backups. Ask them, or leave the property out."
+        ).with_sentence("refused.owner")
+
+
 def _change_metadata(call: Call, server_id: str, values: dict[str, str], *, replace: bool) -> dict[str, str]:
     def write(conn: Connection) -> dict[str, str]:
         server, *_ = admit(call, conn, server_id, "edit")
         check_stay_property(values)
+        _require_owner_to_end_backups(call, server, values)
         refuse_flavor_keys(values.keys() - server.metadata.keys())
         if not replace and values.keys() - server.metadata.keys():
             limits.METADATA.check({*server.metadata, *values})

@@ -72,6 +72,8 @@ def create_image(call: Call, server_id: str, argument: Any) -> Response:
     with call.services.database.read() as conn:
         properties = with_record(conn, spec.image_properties, server.host)
     image = describe(call.services.new_id(), body.name, server, properties, metadata)
+    if call.context.project == server.project_id:  # an admin from outside takes it for the server's owner
+        image = replace(image, user_id=call.context.user)
     snapshots = Snapshots(call.services.settings, call.services.images)
     snapshots.create(call.context, image)
     try:

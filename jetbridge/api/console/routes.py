@@ -27,12 +27,14 @@ from jetbridge.api.policy import needs
 from jetbridge.api.results import returns, returns_file
 from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import activity, choices, holdings, reservation_members, routed, time_limits
+from jetbridge.db import images as image_rows
 from jetbridge.db import servers as server_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.formats.invitation import fingerprint_of
 from jetbridge.formats.user_data import why_ignored
 from jetbridge.identity.invitation import authority_pem
+from jetbridge.image.access import may_delete
 from jetbridge.image.store import TINY_ID
 from jetbridge.model.image import ImageStatus, Visibility
 from jetbridge.model.routed import NETWORK_ID
@@ -42,6 +44,7 @@ from jetbridge.network.ports import visible_networks
 from jetbridge.policy import engine as policy_engine
 from jetbridge.policy.rules import RULES
 from jetbridge.views.console import (
+    DeletableImages,
     DeviceChoices,
     ImageChoices,
     NetworkChoices,
@@ -237,6 +240,16 @@ def owners(
             if context.sees(each.project_id)
         }
     }
+
+
+@router.get("/deletable-images", dependencies=[needs("get_images")], **returns(DeletableImages))
+def deletable_images(
+    services: ServicesOf, context: ContextOf, images: Annotated[str, Query(max_length=4000)] = ""
+) -> DeletableImages:
+    """List those of the given images that the policy lets the caller delete."""
+    with services.database.read() as conn:
+        found = [image_rows.find(conn, each) for each in sorted(set(images.split(",")))]
+    return {"images": [each.id for each in found if each is not None and may_delete(context, each)]}
 
 
 @router.get("/holdings", dependencies=[needs("jetbridge:servers:show")], **returns(HoldingList))

@@ -19,7 +19,7 @@ from jetbridge.api.policy import needs
 from jetbridge.db import image_users
 from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError, NotFound
 from jetbridge.image import fields
-from jetbridge.image.access import require_change, require_use
+from jetbridge.image.access import require_change, require_delete, require_use
 from jetbridge.image.client import CLAIM_HEADER
 from jetbridge.image.query import SORT_KEYS, ImageQuery, select
 from jetbridge.image.store import ImageDirectory
@@ -202,7 +202,7 @@ def update(
 
 @router.delete("/v2/images/{image_id}", status_code=204, dependencies=[needs("delete_image")])
 def delete(images: ImagesOf, image_id: str, context: ContextOf) -> None:
-    require_change(context, images.get(image_id))
+    require_delete(context, images.get(image_id))
     images.delete(image_id, project=context.project_scope)
 
 

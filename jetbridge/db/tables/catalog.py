@@ -65,6 +65,7 @@ images = Table(
     Column("properties", long_text(), nullable=False, default="{}"),
     Column("tags", long_text(), nullable=False, default="[]"),
     *timestamps(),
+    Column("user_id", short_text(255)),  # None: it belongs to its whole project
     Index("ix_images_created", "created_at", "id"),
 )
 

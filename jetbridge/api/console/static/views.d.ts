@@ -15,6 +15,7 @@ type Results = {
   "GET /jetbridge/v1/choices": ChoicesView;
   "PATCH /jetbridge/v1/choices": ChoicesView;
   "GET /jetbridge/v1/console/client": ClientDownload;
+  "GET /jetbridge/v1/console/deletable-images": DeletableImages;
   "GET /jetbridge/v1/console/flavor-devices": DeviceChoices;
   "GET /jetbridge/v1/console/fleet": FleetOverview;
   "GET /jetbridge/v1/console/holdings": HoldingList;
@@ -454,6 +455,10 @@ type DeadlineView = {
 
 type DefaultKeyPair = {
   name: string | null;
+};
+
+type DeletableImages = {
+  images: string[];
 };
 
 type DeletedServerList = {

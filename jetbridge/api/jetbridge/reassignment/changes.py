@@ -152,10 +152,19 @@ def _inseparable_from(
 
 
 def _images(conn: Connection, owned: Resources, to: Owner) -> Iterator[Change]:
-    """Take the images of a project in which nothing else remains. A public one stays: its owner could delete it."""
+    """Give the user's images to a colleague, and take the images of a project in which nothing else remains.
+
+    A public one stays in its project: the new one could delete it.
+    """
     in_use = {project_id for user_id, project_id in owners.current(conn, utcnow()) if user_id != owned.user_id}
     shelved = {each.shelved_image for each in owned.servers}
     for image in owned.images:
         is_abandoned = image.owner in owned.vacated - in_use and image.status is ImageStatus.ACTIVE
-        if is_abandoned and image.id not in shelved and not is_usable_by(image, to.project_id):
+        moves = is_abandoned and not is_usable_by(image, to.project_id)
+        if (moves or _is_given(image, owned.user_id, to)) and image.id not in shelved:
             yield Change("image", image.id, image.name or "", image.owner, to, image=image)
+
+
+def _is_given(image: Image, user_id: str, to: Owner) -> bool:
+    """Return whether the image is the user's, and ``to`` is another member of its project."""
+    return image.user_id == user_id and to.user_id != user_id and image.owner == to.project_id

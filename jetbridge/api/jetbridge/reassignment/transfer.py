@@ -41,8 +41,7 @@ def store(conn: Connection, caller: RequestContext, people: People, change: Chan
         if volume := volumes.find(conn, each.id):  # the host's periodic pass then rewrites its note
             volumes.save(conn, replace(volume, user_id=to.user_id, project_id=to.project_id))
     if change.image is not None:
-        image = images.get(conn, change.image.id, lock=True)
-        images.update(conn, replace(image, owner=to.project_id, updated_at=utcnow()))
+        _pass_on_image(conn, change.image.id, to)
     if (before := change.server) is None:
         return None
     project = None
@@ -57,6 +56,13 @@ def store(conn: Connection, caller: RequestContext, people: People, change: Chan
     if before.user_id != to.user_id and home is not None and (project or home != to.project_id):
         _tell_former_owner(conn, caller, replace(before, project_id=home, asker_id=None), was_moved=bool(project))
     return workflows.begin(conn, caller, server, GIVE)
+
+
+def _pass_on_image(conn: Connection, image_id: str, to: Owner) -> None:
+    """An image of a whole project becomes one of the whole new project."""
+    image = images.get(conn, image_id, lock=True)
+    user_id = to.user_id if image.user_id else None
+    images.update(conn, replace(image, owner=to.project_id, user_id=user_id, updated_at=utcnow()))
 
 
 def _tell_former_owner(conn: Connection, caller: RequestContext, before: Server, *, was_moved: bool) -> None:

@@ -4,6 +4,7 @@ ROWS = [
     *gets(ADMIN, f"{J}/console", "/flavor-devices", "/fleet", "/journeys", "/journeys/<server>"),
     *gets(ADMIN, f"{J}/console/hosts/{HOST}", "", "/devices/0000:10:00.0/history"),
     *gets(ANY_USER, f"{J}/console", "/session", "/holdings", "/loads", "/owners", "/images", "/networks"),
+    Row(f"GET {J}/console/deletable-images?images=<image>", ANY_USER),
     *gets(ANY_USER, f"{J}/console/client", "", "/wheel"),
     Row(f"GET {J}/console/timeline", ANY_USER),
     Row(f"POST {J}/console/user-data-check", ANY_USER, {"user_data": "IyE="}),

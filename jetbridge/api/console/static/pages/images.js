@@ -4,7 +4,7 @@ import { changeButton, checkbox, deleteButton, field } from "../components/forms
 import { addImageButton, IMAGES } from "../components/images.js";
 import { live } from "../components/live.js";
 import { actions, badge, card, empty, heading, hint, link, markerPager, PAGE, table } from "../components/ui.js";
-import { can, get, send, session, url } from "../lib/api.js";
+import { CONSOLE, can, get, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { size, time, words } from "../lib/format.js";
 
@@ -15,25 +15,31 @@ const PATCH = { "Content-Type": "application/openstack-images-v2.1-json-patch" }
 /** @param {Visit} visit */
 export default function imagesPage({ query, signal }) {
   const marker = query.get("marker");
-  /** @param {{images: Image[]}} data */
-  const render = ({ images }) =>
+  async function load() {
+    /** @type {{images: Image[]}} */
+    const { images } = await get(IMAGES, { marker, limit: PAGE + 1 });
+    const deletable = await get(`${CONSOLE}/deletable-images`, { images: images.map(({ id }) => id).join() });
+    return { images, deletable: deletable.images };
+  }
+  /** @param {{images: Image[], deletable: string[]}} data */
+  const render = ({ images, deletable }) =>
     images.length
       ? [
-          table(["Name", "Status", "Available to", "Format", "Size", "Added", ""], images.slice(0, PAGE).map(row)),
+          table(
+            ["Name", "Status", "Available to", "Format", "Size", "Added", ""],
+            images.slice(0, PAGE).map((image) => row(image, deletable.includes(image.id))),
+          ),
           markerPager(images, marker),
         ]
       : empty("No images yet", "Download your distribution's cloud image, and add it here.");
   return [
     heading("Images", { text: "The disks that servers start from.", actions: addImageButton("primary") }),
-    card(
-      "Images and snapshots",
-      live(signal, () => get(IMAGES, { marker, limit: PAGE + 1 }), render),
-    ),
+    card("Images and snapshots", live(signal, load, render)),
   ];
 }
 
-/** @param {Image} image */
-function row(image) {
+/** @param {Image} image @param {boolean} mayDelete */
+function row(image, mayDelete) {
   const name = image.name || image.id;
   const own = image.owner in session.projects || can("publicize_image");
   const bootable = image.status === "active" && can("os_compute_api:servers:create");
@@ -48,7 +54,7 @@ function row(image) {
     time(image.created_at),
     actions(
       own && can("modify_image") && editButton(image),
-      own && can("delete_image") && deleteButton(name, "The image is deleted permanently.", url(IMAGES, image.id)),
+      mayDelete && deleteButton(name, "The image is deleted permanently.", url(IMAGES, image.id)),
     ),
   ];
 }

@@ -18,7 +18,7 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.names import NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns, returns_nothing
-from jetbridge.db import backups, locks, servers
+from jetbridge.db import backups, locks, servers, volumes
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.server_filter import ServerFilter
@@ -103,8 +103,8 @@ def index(call: ComputeCall, names: NamesOf) -> BackupList:
 def list_left_out(call: ComputeCall) -> BackupOmissions:
     """List the servers and the services whose data the nightly backup does not save."""
     with call.services.database.read() as conn:
-        found = servers.find(conn, ServerFilter())
-    texts = [f"server {server.display_name} ({server.uuid}): {reason}" for server, reason in left_out(found)]
+        omitted = list(left_out(servers.find(conn, ServerFilter()), volumes.all_without_metadata(conn)))
+    texts = [f"server {server.display_name} ({server.uuid}): {reason}" for server, reason in omitted]
     if call.services.settings.cinder_endpoint_override:
         texts.append("the volumes in Cinder")
     if call.services.glance:
