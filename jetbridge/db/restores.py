@@ -94,6 +94,11 @@ def keep_volumes(conn: Connection, devices: Collection[BlockDevice], *, pending:
         block_devices.save(conn, kept, "delete_on_termination", "pending")
 
 
+def keep_all_volumes(conn: Connection) -> None:
+    """Withdraw every decision to delete a volume with its server. Its owner may have done so after the dump."""
+    conn.execute(tables.block_devices.update().values(delete_on_termination=False))
+
+
 def with_cancelled_build(conn: Connection, server_uuids: Collection[str]) -> frozenset[str]:
     """Return those of the servers, deleted or not, that may have been built after the backup and are not recovered yet."""
     query = (

@@ -56,14 +56,14 @@ def restore_backup(archive: Path, state: Path, progress: Callable[[str], None]) 
             user_advice = keep_access_ended(manifest, staged, state)
             grant_advice, losses = _keep_grants_ended(manifest, staged, state)
             notice_advice = _keep_recipients(staged, state)
-            lost_changes = _lost_changes(staged, state)
+            server_advice = _keep_servers_protected(staged, state)
             folder.restored.touch()
             replaced_dir = folder_for_replaced(state, "restore")
             restore_losses.write(state, losses)
             done = [_install(entry, source, state, replaced_dir) for entry, source in staged]
         with suppress(OSError):  # fails unless it is empty
             replaced_dir.rmdir()
-        return done + host_advice + user_advice + grant_advice + notice_advice + lost_changes
+        return done + host_advice + user_advice + grant_advice + notice_advice + server_advice
     except OSError as error:
         raise JetbridgeError(f"Cannot restore into {state}: {error}. Fix this and restore again") from None
     finally:
@@ -188,9 +188,15 @@ def _keep_recipients(staged: Sequence[tuple[Entry, Path]], state: Path) -> list[
     ]
 
 
-def _lost_changes(staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:
-    copies = [path for entry, path in staged if entry.path == Path(MAIN_DATABASE)]
-    return backup_servers.lost_changes(copies[0], state / MAIN_DATABASE) if copies else []
+def _keep_servers_protected(staged: Sequence[tuple[Entry, Path]], state: Path) -> list[str]:
+    """Keep the safer value of each setting that protects data or work. Return the spared volumes and the lost changes."""
+    copy = next((path for entry, path in staged if entry.path == Path(MAIN_DATABASE)), None)
+    if copy is None:
+        return []
+    present = state / MAIN_DATABASE
+    spared = backup_servers.spare_volumes(copy, present)
+    backup_servers.keep_protections(copy, present)
+    return spared + backup_servers.lost_changes(copy, present)
 
 
 def _keep_revocations(staged: list[tuple[Entry, Path]], state: Path) -> list[str]:

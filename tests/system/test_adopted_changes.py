@@ -148,10 +148,9 @@ def test_the_changes_that_cannot_be_kept_are_named(launch, capsys):
     cloud.client.put(f"/servers/{stayed.id}", json={"server": {"name": "renamed"}}).raise_for_status()
     cloud.client.put(f"/servers/{stayed.id}/metadata", json={"metadata": {"a": "b"}}).raise_for_status()
     cloud.client.put(f"/servers/{stayed.id}/tags/new").raise_for_status()
-    cloud.act(stayed.id, "lock")
 
     changes = restore(cloud)
-    settings = "name or description, lock, metadata, tags, NICs"
+    settings = "name or description, metadata, tags, NICs"
     assert f"server 'renamed' ({stayed.id}) loses its later changes of: {settings}" in changes
     cloud.start()
     assert run(["adopt", "--dry-run", "--url", cloud.url]) == 0

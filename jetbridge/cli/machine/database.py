@@ -112,7 +112,7 @@ def upgrade(
     """
     from jetbridge.cli.machine.configuration import database_url, settings_of
     from jetbridge.cli.shared.output import print_json, warn
-    from jetbridge.db import users
+    from jetbridge.db import restores, users
     from jetbridge.db.engine import Database
     from jetbridge.steps.restores import record_restore
 
@@ -129,6 +129,7 @@ def upgrade(
         changed = connection.upgrade()
         if restored:
             connection.write(record_restore)
+            connection.write(restores.keep_all_volumes)
             connection.write(users.end_short_lived_secrets)
             warn(
                 "users and hosts have the access that they had at the dump: repeat any later removal, revocation or change of a password"

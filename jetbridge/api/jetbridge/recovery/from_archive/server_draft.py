@@ -178,7 +178,8 @@ def _attach(
     else:
         device = data_device(uuid, spec.flavor, settings, server.volumes, bus=saved.disk_bus)
     device = replace(device, volume_id=volume_id, compute_node_id=node_of(conn, volume.host))
-    block_devices.add(conn, server.uuid, [replace(device, delete_on_termination=saved.delete_on_termination)])
+    # The volume's owner may have cleared the flag after the backup.
+    block_devices.add(conn, server.uuid, [replace(device, delete_on_termination=False)])
 
 
 def released(call: Call, draft: Draft) -> RequestSpec:
