@@ -14,6 +14,7 @@ from jetbridge.model.claim import Role
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.connection import DomainInfo
+from jetbridge.virt.guest import definition
 from jetbridge.virt.holders import RUNNING, Holders, read_holders
 
 
@@ -91,6 +92,20 @@ def unknown_holders(host: AgentHost) -> Holders:
     domains = host.connection.domains()
     known = known_guests(host, (info.uuid for info in domains))
     return devices_of(host, [info for info in domains if info.uuid not in known])
+
+
+def has_unknown_guests(host: AgentHost) -> bool:
+    """Return whether the host has guest folders or domains of another database. Raises ``HypervisorError``."""
+    owners = set(filter(None, host.connection.folders.owners().values()))
+    domains = {info.uuid: info for info in host.connection.domains()}
+    known = known_servers(host, {*owners, *domains})
+    return bool(owners - known) or any(_is_ours(host, domains[uuid]) for uuid in domains.keys() - known)
+
+
+def _is_ours(host: AgentHost, domain: DomainInfo) -> bool:
+    with suppress(DomainNotFound):
+        return definition.is_jetbridges(host.connection.domain_xml(domain.name))
+    return False
 
 
 def holders_of(host: AgentHost, domains: Collection[DomainInfo]) -> Holders:

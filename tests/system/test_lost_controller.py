@@ -17,7 +17,7 @@ from tests.system.joined import JoinedCloud
 from tests.system.lost_controller import lose_controller, recover
 from tests.system.lost_data import audit, image_url, unused_disks, upload
 from tests.system.moves import Guest, check_agreement, flavor, post
-from tests.system.used_devices import Cleaner
+from tests.system.used_devices import DRIVE, Cleaner, request_cleaning, unhealthy_devices, with_drives
 from tests.system.volumes import GPU, Volume
 
 pytestmark = pytest.mark.all_in_one
@@ -103,6 +103,28 @@ def test_a_recovery_waits_for_the_cleaning_of_its_guests_gpu(tmp_path):
         (tmp_path / "wipe").write_text(f"{(tmp_path / 'wipe').read_text()}sleep 2\n")
         assert recover(cloud, "--all") == 0
         assert (guest.running_on, len(guest.devices), len(cleaner.calls)) == (["h2"], 1, 2)
+
+
+@pytest.mark.slow
+def test_a_new_controller_withholds_the_drives_of_a_host_with_unknown_guests(tmp_path):
+    cloud, wanted = JoinedCloud(tmp_path), {"pci_passthrough:alias": "NVME:1"}
+    cloud.write_fleet(with_drives(DRIVE, {**DRIVE, "address": "0000:08:00.0"}))
+    cloud.start()
+    try:
+        guest, deleted = Guest.boot(cloud, wanted), Guest.boot(cloud, wanted)
+        own, [freed] = guest.devices, deleted.devices
+        folder = deleted.disk.parent
+        cloud.act(deleted.id, "forceDelete")
+        cloud.until(lambda: not folder.exists(), "the deleted server's disk is erased")
+        lose_controller(cloud)
+        assert cloud.wait(cloud.boot(flavor(cloud, wanted)), "ACTIVE", "ERROR")["status"] == "ERROR"
+        assert run(["adopt", "--yes", "--url", cloud.url]) == 0
+        assert (guest.wait_stable(), guest.devices, list(unhealthy_devices(cloud))) == ("ACTIVE", own, [freed])
+        request_cleaning(cloud, freed, by_hand=True).raise_for_status()
+        cloud.update_resources("h1")
+        assert Guest.boot(cloud, wanted).devices == {freed}
+    finally:
+        cloud.stop()
 
 
 @pytest.fixture(scope="module")

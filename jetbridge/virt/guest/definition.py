@@ -20,6 +20,10 @@ def folder_of(xml: str) -> HostPath | None:
     return next((HostPath(file).parent for file in files if file), None)
 
 
+def is_jetbridges(xml: str) -> bool:
+    return mapping.read(xml).find("metadata/jetbridge:server", dict(mapping.NAMESPACES)) is not None
+
+
 def hardware_version_of(xml: str) -> int:
     return hardware_version_in(mapping.read(xml))
 

@@ -82,9 +82,10 @@ def store_devices(host: AgentHost, node_id: int, survey: Survey | None, *, start
     specs = host.specs.read()
     try:
         evidence = used.evidence_after_restore(host, node_id) if survey else None
+        unknown_past = used.with_unknown_past(host, node_id, survey) if survey else set()
     except HypervisorError as error:
         logger.error("Host %s offers no devices until its guests can be read: %s", host.name, error)
-        survey = evidence = None
+        survey, evidence, unknown_past = None, None, set()
 
     def compare(conn: Connection) -> tuple[SyncResult, Records, Records]:
         existing, before = pci_devices.of_host(conn, node_id), device_health.of_node(conn, node_id)
@@ -102,7 +103,8 @@ def store_devices(host: AgentHost, node_id: int, survey: Survey | None, *, start
         pci_devices.save(conn, result.changed, now=host.now())
         device_health.replace(conn, node_id, after)
         if survey:
-            used.apply_update(conn, node_id, used.plan_update(host, conn, node_id, survey, before, evidence))
+            update = used.plan_update(host, conn, node_id, survey, before, evidence, unknown_past)
+            used.apply_update(conn, node_id, update)
         accelerators.block_conflicting_devices(conn, node_id)
         return result, before, after
 
@@ -115,7 +117,7 @@ def store_devices(host: AgentHost, node_id: int, survey: Survey | None, *, start
         changed = (
             result.changed
             or before != after
-            or (survey and used.plan_update(host, conn, node_id, survey, before, evidence))
+            or (survey and used.plan_update(host, conn, node_id, survey, before, evidence, unknown_past))
         )
     if changed:
         result, before, after = host.database.write(write)

@@ -11,9 +11,9 @@ from dataclasses import dataclass, replace
 
 from jetbridge.compute.devices.pci.one_time_use import needs_cleaning
 from jetbridge.compute.devices.pci.restored import Evidence, changed_hands
-from jetbridge.compute.holders import devices_of
+from jetbridge.compute.holders import devices_of, has_unknown_guests
 from jetbridge.compute.host import AgentHost
-from jetbridge.db import accelerators, claims, pci_devices, server_arqs, used_devices
+from jetbridge.db import accelerators, claims, device_health, pci_devices, server_arqs, used_devices
 from jetbridge.db.connection import Connection
 from jetbridge.model.accelerator import Accelerator, AcceleratorCondition, AttachHandle, AttachType
 from jetbridge.pci.device import Condition, PciDevice
@@ -137,14 +137,30 @@ def evidence_after_restore(host: AgentHost, node_id: int) -> Evidence | None:
     return Evidence(domains)
 
 
+def with_unknown_past(host: AgentHost, node_id: int, survey: Survey) -> set[str]:
+    """Return the new functions that another database's guests may have left unclean. Raises ``HypervisorError``."""
+    offered = {each for each in (*survey.allowed, *survey.accelerators) if _needs_cleaning(host, survey, each)}
+    if not offered:
+        return set()
+    with host.database.read() as conn:
+        unseen = _unseen(offered, survey.reports, device_health.of_node(conn, node_id))
+    return unseen if unseen and has_unknown_guests(host) else set()
+
+
 def plan_update(
-    host: AgentHost, conn: Connection, node_id: int, survey: Survey, known: Records, evidence: Evidence | None
+    host: AgentHost,
+    conn: Connection,
+    node_id: int,
+    survey: Survey,
+    known: Records,
+    evidence: Evidence | None,
+    unknown_past: set[str],
 ) -> Update:
     """Return the changes that an inventory implies. ``known`` are the host's health records before it."""
     restored = evidence is not None
     reports, offered = survey.reports, {*survey.allowed, *survey.accelerators}
     # A guest may have used these functions after the backup, so the database has no record of it.
-    history_lost = offered if restored else _unseen_after_restore(conn, offered, reports, known)
+    history_lost = offered if restored else _unseen_after_restore(conn, offered, reports, known) | unknown_past
     if not (restored or history_lost or _records_accelerators(host, survey) or used_devices.of_node(conn, node_id)):
         return Update()
 
@@ -231,8 +247,12 @@ def _assigned_at_restore(
 
 def _unseen_after_restore(conn: Connection, offered: set[str], reports: Reports, known: Records) -> set[str]:
     """Return the functions that are new to a restored database. A guest may have used them after the backup."""
-    unseen = {each for each in offered if each not in known or known[each].ids != ids_of(reports[each])}
+    unseen = _unseen(offered, reports, known)
     return unseen if unseen and used_devices.was_ever_restored(conn) else set()
+
+
+def _unseen(offered: set[str], reports: Reports, known: Records) -> set[str]:
+    return {each for each in offered if each not in known or known[each].ids != ids_of(reports[each])}
 
 
 def apply_update(conn: Connection, node_id: int, update: Update) -> None:
