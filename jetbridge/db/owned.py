@@ -10,6 +10,23 @@ from pathlib import Path
 from jetbridge.db import damage
 from jetbridge.errors import DatabaseUnusable
 
+_USED_DRIVES = """
+    SELECT n.host, u.address, i.display_name, i.project_id
+    FROM used_devices u JOIN compute_nodes n ON n.id = u.compute_node_id LEFT JOIN instances i ON i.uuid = u.instance_uuid
+    WHERE u.clearance IN ('admin', 'project') OR u.clearance != 'unused' AND {is_drive}
+    ORDER BY n.host, u.address
+"""
+
+
+@dataclass(frozen=True)
+class UsedDrive:
+    """A passed drive that holds a guest's data. ``server`` and ``project_id`` are None if that guest is unknown."""
+
+    host: str
+    address: str
+    server: str | None
+    project_id: str | None
+
 
 @dataclass(frozen=True)
 class Owned:
@@ -29,6 +46,7 @@ class Owned:
     elsewhere: tuple[str, ...] = ()
     released: tuple[str, ...] = ()
     with_jobs: tuple[str, ...] = ()
+    drives: tuple[UsedDrive, ...] = ()
 
 
 def read_owned(path: Path) -> Owned:
@@ -55,6 +73,13 @@ def read_owned(path: Path) -> Owned:
                 values("display_name", "instances", joined) if "host_credentials" in tables else (),
                 values("display_name", "instances", released) if "footprint" in columns else (),
                 values("display_name", "instances", runs_job) if "job" in columns else (),
+                _used_drives(conn),
             )
     except (sqlite3.Error, *damage.ERRORS) as error:
         raise DatabaseUnusable(url=path, reason=error) from error
+
+
+def _used_drives(conn: sqlite3.Connection) -> tuple[UsedDrive, ...]:
+    columns = {row[1] for row in conn.execute("PRAGMA table_info(used_devices)")}
+    query = _USED_DRIVES.format(is_drive="u.project_id IS NOT NULL" if "project_id" in columns else "0")
+    return tuple(UsedDrive(*row) for row in conn.execute(query)) if "clearance" in columns else ()

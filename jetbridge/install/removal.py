@@ -23,6 +23,7 @@ from jetbridge.install import machine
 from jetbridge.install.apparmor_rules import CpuMapRule, ImageRules
 from jetbridge.install.backup_timer import BackupTimer
 from jetbridge.install.boot_files import BootFiles
+from jetbridge.install.boot_rules import BootRules
 from jetbridge.install.guests import Guest, find_guests
 from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWORK_UNIT, STATE, UNITS
 from jetbridge.install.shipped import shipped_files
@@ -78,6 +79,7 @@ class Installation:
         self.cpu_map_rule = CpuMapRule(root)
         self.backup_timer = BackupTimer(root)
         self.boot_files = BootFiles(root)
+        self.boot_rules = BootRules(root)
 
     @cached_property
     def units(self) -> list[Path]:
@@ -95,6 +97,7 @@ class Installation:
 
     def remove_routed_network(self) -> None:
         """Raises ``HypervisorError``."""
+        self.boot_rules.remove()
         if self.has_routed_network:
             with closing(self.connect()) as connection:
                 connection.routing.remove()

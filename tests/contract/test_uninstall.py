@@ -1,6 +1,7 @@
 """jetbridge uninstall with a temporary --root, and libvirt's in-memory driver. tests/stock runs it under systemd."""
 
 import json
+import re
 import shutil
 import sqlite3
 import subprocess
@@ -12,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.db import images, request_specs, server_notes
+from jetbridge.db import images, request_specs, server_notes, tables
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.image import notes
@@ -21,12 +22,15 @@ from jetbridge.install.plan import CONFIG, HOST_UNIT, UNITS
 from jetbridge.install.shipped import shipped_text
 from jetbridge.model.disk import ServerNote
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.host_network import LocalNetwork, LocalPort, NetworkState
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.service import ballast
 from jetbridge.service.statedir import StateDir
 from jetbridge.virt.disks import STORAGE_ID
 from jetbridge.virt.libvirt.connection import LibvirtConnection
+from jetbridge.virt.routed.store import FOLDER, RULES_FILE, Store
 
 pytest.importorskip("libvirt")
 pytestmark = pytest.mark.slow
@@ -105,6 +109,64 @@ def test_a_purge_after_an_uninstall_leaves_nothing(machine):
     machine.run("uninstall", "--purge", "--yes")
     assert (machine.files(), machine.domains(), machine.state.exists()) == (set(), {}, False)
     assert "Nothing to do" in machine.run("uninstall", "--purge")
+
+
+def test_a_purge_names_the_drives_whose_data_it_forgets(machine, monkeypatch):
+    used = {"0000:07:00.0": "cleaner", "0000:08:00.0": "admin", "0000:09:00.0": "project"}  # the first is a GPU
+    with closing(Database(StateDir(machine.state).database_url)) as database:
+        database.write(lambda conn: add_drives(conn, used))
+    questions = []
+    monkeypatch.setattr("sys.stdin.isatty", lambda: True)
+    monkeypatch.setattr("typer.confirm", questions.append)
+    machine.run("uninstall", "--purge", code=1)
+    assert "forget whose data is on the drives 0000:08:00.0 of host h1, 0000:09:00.0 of host h1" in questions[0]
+    plan = machine.run("uninstall", "--purge", "--dry-run")
+    assert "drive 0000:08:00.0 of host h1: it may hold the data of a guest" in plan
+    assert "drive 0000:09:00.0 of host h1: it may hold the data of server train of project vision" in plan
+    assert "0000:07:00.0" not in plan
+
+
+def add_drives(conn, clearances):
+    def insert(table, **values):
+        needed = (each for each in table.c if not (each.nullable or each.default or each.primary_key))
+        blank = {str: "", int: 0, float: 1, bool: False}
+        conn.execute(
+            table.insert(), {each.name: blank.get(each.type.python_type, utcnow()) for each in needed} | values
+        )
+
+    insert(tables.compute_nodes, id=1, host="h1")
+    insert(tables.instances, uuid="u", display_name="train", project_id="vision", deleted=1)
+    for address, clearance in clearances.items():
+        owner = "u" if clearance == "project" else None
+        insert(tables.used_devices, compute_node_id=1, address=address, clearance=clearance, instance_uuid=owner)
+
+
+def test_the_guests_rules_load_at_a_boot_without_the_program(machine):
+    mac, store = "52:54:00:00:00:01", Store(machine.root / FOLDER.relative_to("/"))
+    nic = f"<interface type='network'><source network='{HOST_NETWORK}'/><mac address='{mac}'/></interface></devices>"
+    xml = machine.libvirt.domain_xml("instance-00000001")
+    machine.libvirt.destroy_domain("instance-00000001")
+    machine.libvirt.define_domain(xml.replace("</devices>", nic))
+    port = LocalPort("10.77.0.5", mac, floating_ip="192.0.2.9")
+    state = NetworkState("1", LocalNetwork("node", "10.77.0.0/24", 1420, 51820, (port,)))
+    with store.locked():
+        store.save(state, state.as_update())
+
+    machine.run("package", "remove")
+    [unit] = (machine.root / UNITS).iterdir()
+    command = re.search("ExecStart=(.*)", unit.read_text())[1].replace(str(FOLDER), str(store.folder))
+    if shutil.which(command.split()[0]) and subprocess.run(["unshare", "--net", "true"], check=False).returncode == 0:
+        boot = ["unshare", "--net", "sh", "-ec", f"{command}; {command}; {command.split()[0]} list ruleset"]
+        loaded = subprocess.check_output(boot, text=True)
+        assert all(each in loaded for each in ("table bridge jetbridge", "chain to_host", "masquerade", port.address))
+    rules = (store.folder / RULES_FILE).read_text()
+    assert port.floating_ip not in rules, "nothing answers for it"
+    assert "dport 53 dnat" not in rules, "no responder runs"
+
+    store.save(state, state.as_update())
+    assert not (store.folder / RULES_FILE).exists(), "a new service's changes outdate them"
+    machine.run("uninstall", "--purge", "--yes")
+    assert not unit.exists()
 
 
 def test_a_joined_host_keeps_the_folders_that_may_be_another_hosts_but_none_of_a_deleted_server(machine):

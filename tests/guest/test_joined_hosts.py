@@ -214,9 +214,8 @@ def test_the_guest_runs_on_while_the_controller_is_down(controller, hosts, guest
 def test_uninstall_keeps_the_guest_and_a_new_token_brings_the_host_back(controller, hosts, guest):
     host = hosts[name := host_of(guest)]
     assert "keep   guest vm" in host.shell("jetbridge uninstall")
-    assert host.shell("pgrep -u jetbridge || true; find /etc/systemd/system -name 'jetbridge*' -printf %f") == (
-        "jetbridge-network.service"
-    )
+    left = host.shell("pgrep -u jetbridge || true; find /etc/systemd/system -name 'jetbridge*' -printf '%f '")
+    assert set(left.split()) == {"jetbridge-network.service", "jetbridge-rules.service"}
     with pytest.raises(LabError, match="has joined a controller"):
         host.shell("jetbridge init --yes")
     join(controller, host, name)

@@ -7,6 +7,7 @@ import shutil
 import pytest
 
 from jetbridge.db.migrations.head import HEAD
+from jetbridge.install.boot_rules import UNIT as BOOT_RULES
 from jetbridge.virt.awake import UNIT as AWAKE
 from jetbridge.virt.routed.names import UNIT as RESPONDER
 from lab.small_linux import COMMAND_LINE, small_linux
@@ -105,7 +106,8 @@ class TestPackage:
         # The guest's rules stay until the next boot, and they send its DNS queries to the responder.
         assert processes(server) == {server.shell(f"systemctl show -P MainPID {RESPONDER}").strip()}
         left = server.shell("systemctl list-unit-files; ls /usr/lib /usr/bin")
-        assert re.findall(r"jetbridge\S*", left) == [AWAKE, RESPONDER]
+        assert re.findall(r"jetbridge\S*", left) == [AWAKE, RESPONDER, BOOT_RULES]
+        assert "bridge jetbridge" in server.shell(f"nft flush ruleset; systemctl restart {BOOT_RULES}; nft list tables")
         server.shell(f"test -s {CONFIG} -a -s /var/lib/jetbridge/jetbridge.sqlite3 -a ! -L /usr/bin/openstack")
         assert guest.virsh("domid") == domain
         guest.virsh("destroy")

@@ -55,7 +55,7 @@ class TestLifetime:
         assert server.shell("find /proc -maxdepth 1 -user jetbridge 2>/dev/null || true") == ""
         units = server.shell("systemctl list-unit-files; ls -R /etc/systemd/system")
         assert set(re.findall(r"jetbridge\S*", units)) == {
-            f"jetbridge-{name}.service" for name in ("network", "names", "awake")
+            f"jetbridge-{name}.service" for name in ("network", "rules", "names", "awake")
         }
         guest.virsh("destroy")
         matches_guide += [follow(server, START), follow(server, AUTOSTART)]

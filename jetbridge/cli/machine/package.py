@@ -73,9 +73,11 @@ def remove(root: Root = SYSTEM) -> None:
     uninstall(force=True, root=root)
     if (installation := Installation(root.resolve())).units:  # the network's unit, which uninstall keeps for the guests
         installation.remove_units()
-        note(f"removed {NETWORK_UNIT} with the program. The guests' rules last until the next boot or flush")
+        note(f"removed {NETWORK_UNIT} with the program. The guests stay isolated")
     if running := Upgrade(root.resolve(), note).running_units():
         machine.systemctl("disable", "--now", *running)
         note(f"stopped and disabled {', '.join(running)}")
+        if installation.boot_rules.unit.exists():
+            installation.boot_rules.install()  # those services may have changed the rules
     (root / RECORD).unlink(missing_ok=True)
     note("apt now removes the program. To run a `jetbridge` command, install the package again")

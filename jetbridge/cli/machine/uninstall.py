@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import sys
 from contextlib import closing, redirect_stdout
+from dataclasses import asdict
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
@@ -103,10 +104,7 @@ def _show_kept_guests(installation: Installation, guests: list[Guest], owned: Ow
 
     if needs_network:
         typer.echo(f"keep   {NETWORK_UNIT}: it keeps the guests connected and isolated, with their present rules")
-        warn(
-            f"{NETWORK_UNIT} runs this program. If you remove that, the next boot leaves the guests without outbound"
-            " access, and lets them reach each other and this machine's services"
-        )
+        typer.echo(f"write  {installation.boot_rules.unit}: it keeps them isolated if you remove this program")
     elif installation.has_routed_network:
         typer.echo(_REMOVE_NETWORK)
     for guest in guests:
@@ -143,7 +141,9 @@ def _remove_service(installation: Installation, needs_network: bool) -> None:
     """Remove the units, and leave the guests able to start with libvirt alone."""
     had_backups = bool(installation.backup_timer.units())
     installation.remove_units()
-    if not needs_network:
+    if needs_network:
+        installation.boot_rules.install()
+    else:
         installation.remove_routed_network()
     if installation.image_rules.are_needed:
         installation.image_rules.allow(installation.base_images())
@@ -184,7 +184,7 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
     if not (installation.units or plan.guests or plan.paths or changes_machine):
         typer.echo("Nothing to do.")
     elif not dry_run:
-        confirm(yes, "nothing was removed", "This cannot be undone. Delete all of this?")
+        confirm(yes, "nothing was removed", _purge_question(owned))
         if has_binding:
             bind.apply(unbinding)
         installation.remove_units()
@@ -197,7 +197,22 @@ def _purge(installation: Installation, yes: bool, dry_run: bool) -> dict[str, An
         "shelved": owned.shelved,
         "deleted": [str(path) for path in deleted],
         "kept": [str(path) for path in kept],
+        "unerased_drives": list(map(asdict, owned.drives)),
     }
+
+
+def _purge_question(owned: Owned) -> str:
+    drives = [f"{drive.address} of host {drive.host}" for drive in owned.drives]
+    forgotten = f", and forget whose data is on the drives {cell(some(drives, 5))}" if drives else ""
+    return f"This cannot be undone. Delete all of this{forgotten}?"
+
+
+def _show_drives(owned: Owned) -> None:
+    for drive in owned.drives:
+        whose = f"server {cell(drive.server)} of project {cell(drive.project_id)}" if drive.server else "a guest"
+        typer.echo(f"keep   drive {drive.address} of host {cell(drive.host)}: it may hold the data of {whose}")
+    if owned.drives:
+        warn("the purge erases no passed drive. Erase those above, or a new installation gives them to any project")
 
 
 def _show_removed_rules(installation: Installation, kept: dict[Path, str]) -> bool:
@@ -218,6 +233,7 @@ def _show_leftovers(installation: Installation, kept: dict[Path, str], guests: l
     for guest in guests:
         for vgpu in guest.vgpus:
             typer.echo(f"keep   vGPU {vgpu}. To remove it: mdevctl stop -u {vgpu}; mdevctl undefine -u {vgpu}")
+    _show_drives(owned)
     warn_of_jobs(owned, "The purge ends those on this machine, and deletes their results")
     if owned.elsewhere:
         warn(

@@ -118,6 +118,16 @@ class Keeper:
                 if state is not None:
                     self._enforce(state, Lan.read(), is_repair=True)
 
+    def save_rules(self) -> bool:
+        """Store rules that need no process of ours, so without floating IPs or names. Return False without a state."""
+        if not self.is_in_use:
+            return False
+        with self._locked() as state:
+            if state is not None:
+                alone = replace(_surroundings({}, Lan.read()), has_responder=False)
+                self._store.save_rules(ruleset.script(ruleset.render(state, alone, _marker(state, alone))))
+            return state is not None
+
     def fit_tunnel(self) -> None:
         """Fit the tunnel's MTU to the paths. That can take seconds, so it holds no lock."""
         if (state := self._stored()) is not None:

@@ -26,10 +26,16 @@ def remote_floating(state: NetworkState) -> frozenset[str]:
 
 
 def chains(
-    local: LocalNetwork, floating: Sequence[LocalPort], lans: Mapping[str, str], privileged: Sequence[str]
+    local: LocalNetwork,
+    floating: Sequence[LocalPort],
+    lans: Mapping[str, str],
+    privileged: Sequence[str],
+    has_responder: bool,
 ) -> Chains:
     """``lans`` has the device of each floating IP. ``privileged`` matches the connections that keep a low source port."""
     dns = f"ip daddr {local.gateway} meta l4proto {{ tcp, udp }} th dport 53"
+    # The port stays 53, the only one for DNS that libvirt opens in the host's firewall.
+    to_responder = [f'iifname "{BRIDGE}" {dns} dnat ip to {responder_address(local.cidr)}'] if has_responder else []
     inbound = [f"ip daddr {port.floating_ip} dnat ip to {port.address}" for port in floating]
     outbound = [
         f'ip saddr {port.address} oifname "{lans[str(port.floating_ip)]}" snat ip to {port.floating_ip}'
@@ -38,8 +44,7 @@ def chains(
     return {
         "nat_prerouting": [
             "type nat hook prerouting priority -101;",
-            # The port stays 53, the only one for DNS that libvirt opens in the host's firewall.
-            f'iifname "{BRIDGE}" {dns} dnat ip to {responder_address(local.cidr)}',
+            *to_responder,
             *inbound,
             # On the sender's host, so that the packet keeps its source and stays in WireGuard.
             f'iifname "{BRIDGE}" ip daddr != @machines dnat ip to ip daddr map @{REMOTE_FLOATING}',

@@ -55,12 +55,14 @@ class Surroundings:
     """Device names: of each floating IP's LAN, of the bridges of containers and other guests, and of the uplinks.
 
     An uplink is a physical NIC, or a device over one. ``lans`` are the uplinks' subnets.
+    Without the responder for guests' names, libvirt's dnsmasq gets their queries.
     """
 
     floating: Mapping[str, str]
     private: tuple[str, ...] = ()
     uplinks: tuple[str, ...] = ()
     lans: tuple[str, ...] = ()
+    has_responder: bool = True
 
 
 @dataclass(frozen=True)
@@ -83,6 +85,7 @@ def render(state: NetworkState, surroundings: Surroundings, marker: str) -> Rule
     floating = [port for port in ports if port.floating_ip in surroundings.floating]
     marked = {MARKER_CHAIN: [f'return comment "{marker}"']}
     recorded = refusals.guests_by_set(state)
+    privileged = way_out_rules.privileged(local, surroundings.lans)
     chains = {
         **marked,
         **refusals.chains(recorded),
@@ -90,7 +93,7 @@ def render(state: NetworkState, surroundings: Surroundings, marker: str) -> Rule
         **way_out_rules.chains(local, surroundings.private, surroundings.uplinks, surroundings.lans),
         **_host(local.gateway, local.openings),
         **_groups(ports, rules),
-        **nat_rules.chains(local, floating, surroundings.floating, way_out_rules.privileged(local, surroundings.lans)),
+        **nat_rules.chains(local, floating, surroundings.floating, privileged, surroundings.has_responder),
     }
     sets = {
         "ports": frozenset(port.address for port in ports),

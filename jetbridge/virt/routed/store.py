@@ -18,6 +18,8 @@ from jetbridge.model.host_network import NetworkState, NetworkUpdate, updated
 logger = logging.getLogger(__name__)
 
 FOLDER = Path("/var/lib/jetbridge-network")
+RULES_FILE = "rules.nft"
+"""The state as a script for ``nft``, for boots without Jetbridge. An uninstall writes it, and an update deletes it."""
 MAX_UPDATES = 100
 """After so many appended updates, the file is replaced with one that has their result."""
 
@@ -55,6 +57,7 @@ class Store:
     def save(self, state: NetworkState, update: NetworkUpdate) -> None:
         """Store the state that results from applying the update to the loaded state."""
         count, self._updates = self._updates, MAX_UPDATES  # if this write fails, the next one replaces the file
+        (self.folder / RULES_FILE).unlink(missing_ok=True)
         if update.base is None or count >= MAX_UPDATES:
             self._replace(self._file, _line(state.as_update()))
             count = 0
@@ -63,6 +66,9 @@ class Store:
                 file.write(_line(update))
             durable.sync(self._file)
         self._state, self._read_from, self._updates = state, self._identity(), count + 1
+
+    def save_rules(self, script: str) -> None:
+        self._replace(self.folder / RULES_FILE, script)
 
     def private_key(self) -> str:
         """Return the key in Base64, after creating it if there is none. Hold the lock."""
@@ -84,7 +90,7 @@ class Store:
         self._key_file.unlink(missing_ok=True)
 
     def remove(self) -> None:
-        for name in (self._file.name, self._key_file.name, "new", "watcher", "lock"):
+        for name in (self._file.name, self._key_file.name, RULES_FILE, "new", "watcher", "lock"):
             (self.folder / name).unlink(missing_ok=True)
         with suppress(OSError):
             self.folder.rmdir()
