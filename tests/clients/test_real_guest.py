@@ -55,7 +55,7 @@ def test_packers_image_boots_as_a_workspace_that_mounts_its_volume(machine):
         ssh-keygen -q -t ed25519 -N '' -f key
         tofu apply -auto-approve -var flavor=lab -var image=our-software -var public_key_file=key.pub -var data_gb=1"""
     )
-    machine.until(lambda: "finished at" in machine.host.run("cat /var/lib/jetbridge/instances/*/console.log"), 1500)
+    machine.until(lambda: "finished at" in as_member("openstack console log show workspace"), 1500)
     report = "hostname; cat /etc/built; wc -l <.ssh/authorized_keys; touch /data/mine; findmnt -no FSTYPE /data"
     shown = as_member(f"jetbridge ssh debian@workspace -- -i key -o StrictHostKeyChecking=accept-new '{report}'")
     assert shown.splitlines() == ["workspace", "provisioned by root", "1", "ext4"]

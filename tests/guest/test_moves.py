@@ -70,6 +70,7 @@ def test_a_volume_follows_its_server_and_a_revert_keeps_what_the_guest_wrote_to_
     assert (hosts["h1"].folder / f"state/volumes/{volume.id}.raw").stat().st_blocks * 512 < 16 * 1024**2
     cloud.delete(guest.id)
     cloud.wait_gone(guest.id)
+    cloud.erase_deleted()
 
 
 @pytest.mark.timeout(1800)
