@@ -7,6 +7,7 @@ import pytest
 
 from lab.cloud_image import debian_13_image
 from tests.guest.members import Laptop, set_up
+from tests.stock.server import CONFIG
 
 pytestmark = [pytest.mark.timeout(3600), pytest.mark.in_order]
 
@@ -32,13 +33,18 @@ os.mkdir("/tmp/test-clm")
 with open("/tmp/test-clm/model", "w") as file:
     print("weights", file=file)
 print("trained")"""
-SCRIPT = f"""sort -u /var/boots | wc -l; mountpoint /data; eval $(ssh-agent) >/dev/null
+SCRIPT = f"""sort -u /var/boots | wc -l; mountpoint /data; cat /shares/set/data; eval $(ssh-agent) >/dev/null
 nohup python3 -c {shlex.quote(TRAINING)} &"""
 
 
 @pytest.fixture(scope="module")
 def ann(host):
-    yield Laptop(set_up(host, debian_13_image()), "ann", "ann").log_in()
+    machine = set_up(host, debian_13_image())
+    machine.shell(
+        rf"""mkdir set; echo samples >set/data; printf '[share_set]\npath = %s\nprojects = ann\n' $PWD/set >>{CONFIG}
+        systemctl restart jetbridge"""
+    )
+    yield Laptop(machine, "ann", "ann").log_in()
     print(host.run("tail -n 60 /var/lib/jetbridge/jetbridge.log /var/lib/jetbridge/instances/*/console.log || :"))
 
 
@@ -46,12 +52,12 @@ def ann(host):
 def job(ann):
     (ann.home / "user-data").write_text(USER_DATA)
     command = shlex.join(["sh", "-c", SCRIPT])
-    ann.run(f"jetbridge launch train --user-data user-data --wait -- {command} || :", timeout=2400)
+    ann.run(f"jetbridge launch train --share set --user-data user-data --wait -- {command} || :", timeout=2400)
     return json.loads(ann.run("jetbridge logs train --json"))
 
 
-def test_the_job_starts_after_the_reboot_and_the_mount(job):
-    assert job["log"].splitlines()[:2] == ["2", "/data is a mountpoint"], job
+def test_the_job_starts_after_the_reboot_and_the_mounts(job):
+    assert job["log"].splitlines()[:3] == ["2", "/data is a mountpoint", "samples"], job
 
 
 def test_the_training_ends_by_itself_and_the_helper_does_not_hold_the_server(job):
