@@ -179,7 +179,8 @@ def test_it_ends_for_good_with_its_users_access(teams, ending):
     )
 
 
-def test_a_new_hash_in_the_password_file_ends_it(teams):
+def test_a_new_hash_in_the_password_file_ends_it(launch, tmp_path):
+    teams = Teams(launch(FLEET, with_users(tmp_path)))
     program = Program(teams.cloud, "ali", "secret")
     editing.set_password(teams.cloud.settings.http_basic_auth_user_file, "ali", SECOND)
     assert program.access == ENDED

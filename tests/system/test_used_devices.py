@@ -329,6 +329,7 @@ def test_a_restore_cleans_an_accelerator_that_the_backup_had_only_bound(launch, 
         write_backup(tmp_path / "backup.tar.gz", cloud.state, {}, None, print, None)
     [(server,)] = cloud.sql("SELECT uuid FROM instances")
     delete(cloud, cloud.wait(server, "ACTIVE"))
+    cloud.erase_deleted()  # its kept disk would hold the restored server until an adoption
     cloud.stop()
     restore_backup(tmp_path / "backup.tar.gz", cloud.state, print)
     cloud.start()
