@@ -149,7 +149,7 @@ def _lost_disk_findings(host: AgentHost, view: HostView) -> list[AuditFinding]:
 
 
 def _deleted_disk_finding(host: AgentHost, disk: UnusedDisk) -> AuditFinding | None:
-    if not disk.is_of_deleted_server or store.server(host, str(disk.server)) is not None:
+    if not disk.expires or store.server(host, str(disk.server)) is not None:
         return None
     text = f"holds a disk of the deleted server {disk.server}. The host will erase it. {disk.advice}"
     return AuditFinding("domains", disk.id, text, notice=True)

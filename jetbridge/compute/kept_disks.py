@@ -149,7 +149,7 @@ def _erase(host: AgentHost, seen: Claim, reason: str) -> None:
 def _erase_unrecorded(host: AgentHost) -> None:
     """Erase the kept disks that a restored database does not know. Their notes record the decision."""
     with host.database.read() as conn:
-        unrecorded = [disk for disk in lost_disks.listing(conn, host.name) if disk.is_of_deleted_server]
+        unrecorded = [disk for disk in lost_disks.listing(conn, host.name) if disk.expires]
     for disk in unrecorded:
         assert disk.note is not None
         has_expired = str(disk.note.kept_until) <= host.now().isoformat()

@@ -104,8 +104,13 @@ class UnusedDisk:
 
     @property
     def is_of_deleted_server(self) -> bool:
-        """Whether its server was deleted after the backup of a restored database. Its host then erases it by itself."""
-        return self.verified and self.guest is None and self.note is not None and self.note.kept_until is not None
+        """Whether its note says that its server was deleted, as after the backup of a restored database."""
+        return self.guest is None and self.note is not None and self.note.kept_until is not None
+
+    @property
+    def expires(self) -> bool:
+        """Whether its host erases it by itself. A note that cannot be verified is no decision to erase."""
+        return self.verified and self.is_of_deleted_server
 
     @property
     def volume_id(self) -> str:

@@ -127,6 +127,23 @@ def test_a_new_controller_withholds_the_drives_of_a_host_with_unknown_guests(tmp
         cloud.stop()
 
 
+@pytest.mark.slow
+def test_a_new_controller_does_not_bring_back_a_deleted_server(cloud, capsys):
+    guest, deleted = (Guest.boot(cloud, {}, on="h2") for _ in range(2))
+    folder = deleted.disk.parent
+    cloud.delete(deleted.id)
+    cloud.wait_gone(deleted.id)
+    lose_controller(cloud)
+    assert run(["adopt", "--yes", "--url", cloud.url]) == 0, capsys.readouterr()
+    assert recover(cloud, "--all") == 0, capsys.readouterr()
+    assert cloud.sql("SELECT uuid FROM instances") == [(guest.id,)]
+    cloud.advance(days=2)
+    cloud.update_resources("h2")
+    assert f"jetbridge disks discard {folder.name} --host h2" in audit(cloud)
+    assert recover(cloud, folder.name) == 0, capsys.readouterr()
+    assert (deleted.wait_stable(), deleted.read()) == ("ACTIVE", deleted.id)
+
+
 @pytest.fixture(scope="module")
 def shared(tmp_path_factory):
     """A cloud with a guest on each host."""
