@@ -55,7 +55,7 @@ SLOW_IN_CI := forecast upgrade released_client simultaneous_requests lost_replie
 	other_cards_for_members release firmware_backups channels prepared_images clock_steps outages lost_database \
 	sending restored_copies vgpu exports joined_scale volumes_survive flavor_rules server_arguments job_commands \
 	notice_rule hardware_version idle_limit pool sentences server_volumes streamed_restores cds queue power rescue ended_access \
-	undelete network_upgrade small_size passed_drives gpu_hours upgraded_operations
+	undelete network_upgrade small_size passed_drives gpu_hours upgraded_operations restored_protections network_of_new_site
 .PHONY: test-slow-short
 test-slow-short: setup-servers
 	$(PYTEST) -n 3 --dist worksteal --slow $(SLOW_IN_CI:%=tests/system/test_%.py) tests/unit tests/contract
