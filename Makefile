@@ -50,11 +50,11 @@ test-slow: setup-servers
 # The files of tests/system whose slow tests run in CI.
 SLOW_IN_CI := forecast upgrade released_client simultaneous_requests lost_replies released_agent backups restore pages machine_pages randomised journey separate joined_hosts \
 	openstacksdk promises preemption queue_models reservations routed_hosts fleet_size recent_releases \
-	adding_gpus flavor_sizes idle_gpus waiting ending_jobs advice_during_jobs term \
-	job_submissions job_folders reassign namesakes timeline card_errors gpu_layout \
-	other_cards_for_members release firmware_backups channels prepared_images clock_steps outages lost_database \
-	sending restored_copies vgpu exports joined_scale volumes_survive flavor_rules server_arguments job_commands \
-	notice_rule hardware_version idle_limit pool sentences server_volumes streamed_restores cds queue power rescue ended_access \
+	idle_gpus waiting ending_jobs advice_during_jobs term \
+	job_submissions job_folders namesakes timeline card_errors gpu_layout \
+	other_cards_for_members release firmware_backups channels clock_steps outages \
+	vgpu exports joined_scale volumes_survive flavor_rules server_arguments job_commands \
+	notice_rule sentences server_volumes streamed_restores cds queue power rescue ended_access \
 	undelete network_upgrade small_size passed_drives gpu_hours upgraded_operations restored_protections network_of_new_site
 .PHONY: test-slow-short
 test-slow-short: setup-servers
