@@ -54,7 +54,7 @@ function axisOf({ start, now, end }) {
   const at = (/** @type {string | Date | null} */ time) =>
     time ? Math.min(100, Math.max(0, (100 * (+new Date(time) - first)) / (last - first))) : 100;
   const midnights = [];
-  for (const day = new Date(first); day.setHours(24, 0, 0, 0) < last; ) midnights.push(new Date(day));
+  for (const day = new Date(first); day.setHours(24, 0, 0, 0) < last;) midnights.push(new Date(day));
   return { at, now, end, midnights, pastHours: Math.floor((Date.parse(now) - first) / HOUR) };
 }
 
