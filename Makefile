@@ -4,7 +4,7 @@ BIN := $(VENV)/bin
 # The lab, guest, stock and OpenStack suites download what they build, and isolate their own machines.
 PYTEST := scripts/offline $(BIN)/pytest
 # One lock file serves every supported Python.
-LOCK := $(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-header
+LOCK := $(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-header $(if $(filter-out 0,$(UPGRADE)),--upgrade)
 
 # The tests start hundreds of processes. Without cached bytecode, each would compile the project again.
 export PYTHONDONTWRITEBYTECODE :=
@@ -186,11 +186,11 @@ setup-peer: $(VENV)/.peer
 setup-fresh: setup
 	@scripts/setup fresh
 
-$(VENV)/.run: requirements.lock pyproject.toml scripts/setup
+$(VENV)/.run: requirements.lock pyproject.toml .python-version scripts/setup
 	@scripts/setup run
 	@touch $@
 
-$(VENV)/.test: $(VENV)/.run scripts/setup
+$(VENV)/.test: $(VENV)/.run scripts/setup tests/system/released.lock
 	@scripts/setup test
 	@touch $@
 

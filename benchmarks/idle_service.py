@@ -9,7 +9,6 @@ minute. The measurement begins once every host has had two periodic passes, and 
 from __future__ import annotations
 
 import argparse
-import subprocess
 import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -21,14 +20,9 @@ from benchmarks.running import HERE, Client, Service, all_in_one
 from jetbridge.config.settings import Settings
 from jetbridge.model.load import REPORT_KEY
 from jetbridge.virt.storage import LOAD_REPORTS
+from tests.system.released_agents import unpack
 
 REPORT_SECONDS = 60
-
-
-def checkout(commit: str, folder: Path) -> Path:
-    package = subprocess.run(["git", "archive", commit, "jetbridge"], cwd=HERE, capture_output=True, check=True)
-    subprocess.run(["tar", "-x"], input=package.stdout, cwd=folder, check=True)
-    return folder
 
 
 def populate(service: Service, source: Path, servers: int) -> None:
@@ -65,7 +59,7 @@ def main() -> None:
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         services = {}
-        for name, source in {"base": checkout(arguments.base, folder), "this": HERE}.items():
+        for name, source in {"base": unpack(arguments.base, folder), "this": HERE}.items():
             services[name] = stack.enter_context(
                 all_in_one(arguments.hosts, "alias", kept=folder / name, source=source)
             )

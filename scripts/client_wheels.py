@@ -19,7 +19,7 @@ WHEELS = Path(__file__).parents[1] / ".lab/client-wheels"
 WINDOWS_WHEELS = WHEELS.with_name("client-wheels-windows")
 
 PLATFORMS = ("x86_64-apple-darwin", "aarch64-apple-darwin", "x86_64-pc-windows-msvc", "x86_64-manylinux_2_28")
-PYTHONS = ("3.11", "3.14")
+PYTHONS = ("3.11", "3.15")
 
 
 def resolve(requirement: str, platform: str, python: str) -> list[str]:

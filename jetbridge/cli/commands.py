@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 import typer
 
-from jetbridge.cli.plain_help import with_plain_help
+from jetbridge.cli.plain_help import HELP_OPTIONS, with_plain_help
 from jetbridge.cli.shared.extras import has_service, require_service
 from jetbridge.cli.trailing_command import WithTrailingCommand
 
@@ -148,8 +148,6 @@ _ALSO_REMOTE = ("doctor", "scan")
 
 _CONTEXT_SETTINGS = {"ssh": {"ignore_unknown_options": True}}  # they go to OpenSSH
 _PARSERS = {"launch": WithTrailingCommand, "run": WithTrailingCommand}
-
-HELP_OPTIONS = ["-h", "--help"]
 
 
 class LazyCommands(Mapping[str, Any]):

@@ -14,8 +14,9 @@ import typer
 from typer.core import TyperGroup
 
 from jetbridge.cli import slips
-from jetbridge.cli.commands import HELP_OPTIONS, LazyCommands
+from jetbridge.cli.commands import LazyCommands
 from jetbridge.cli.overview import print_overview
+from jetbridge.cli.plain_help import HELP_OPTIONS
 from jetbridge.cli.shared import versions
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
 

@@ -1,58 +1,62 @@
-"""Keeps Python's notation, such as ``<int range>`` and ``[1<=x<=720]``, out of help texts and usage errors."""
+"""Keeps Python's notation, such as ``<bool>`` and ``[1<=x<=720]``, out of help texts and usage errors."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
 import typer
 
+HELP_OPTIONS = ["-h", "--help"]
 _METAVARS = {"config_file": "FILE", "fleet": "FILE", "state_dir": "FOLDER", "listen": "ADDRESS"}
+_NUMBERS = {int: "a whole number", float: "a number"}
 
 
 def with_plain_help(command: Any) -> Any:
     """Give the parameters of the command and of its subcommands placeholders, and put their limits in words."""
-    for parameter in command.params:
-        is_argument = parameter.param_type_name == "argument"
-        if not is_argument and not parameter.is_flag and parameter.metavar is None:
-            parameter.metavar = _METAVARS.get(parameter.name, parameter.name.upper())
-        if getattr(parameter.type, "min", None) is not None:
-            parameter.type = _Limited(parameter.type)
-            parameter.help = f"{parameter.help} {parameter.type.limits.capitalize()}."
-        elif is_argument:  # its name is its placeholder
-            parameter.type = _Unnamed(parameter.type)
+    for parameter in command.get_params(typer.Context(command, help_option_names=HELP_OPTIONS)):
+        _set_placeholder(parameter)
+        declared = parameter.type_descriptor
+        if declared.choices:
+            names = ", ".join(getattr(choice, "value", choice) for choice in declared.choices)
+            _refuse_with(parameter, f"one of {names}")
+        elif declared.annotation in _NUMBERS and declared.parameter_info.parser is None:
+            _describe_number(parameter, _NUMBERS[declared.annotation])
     for subcommand in getattr(command, "commands", {}).values():
         with_plain_help(subcommand)
     return command
 
 
-class _Unnamed:
-    """A parameter's type that the help does not show. Typer has no setting for its column of types."""
-
-    def __init__(self, declared: Any) -> None:
-        self._declared = declared
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(self._declared, name)
-
-    def __call__(self, value: Any, param: Any = None, ctx: Any = None) -> Any:
-        return self._declared(value, param, ctx)
-
-    def get_metavar(self, param: Any, ctx: Any) -> str:
-        return ""
+def _set_placeholder(parameter: Any) -> None:
+    if parameter.param_type_name == "argument":
+        # Its name is its placeholder. Typer has no setting for its column of types.
+        parameter.display_type_rich = lambda ctx: None
+    elif parameter.is_flag:
+        parameter.metavar = ""
+    elif parameter.metavar is None:
+        parameter.metavar = _METAVARS.get(parameter.name, parameter.name.upper())
 
 
-class _Limited(_Unnamed):
-    """A number with a minimum, and perhaps a maximum."""
+def _describe_number(parameter: Any, wanted: str) -> None:
+    if parameter.min is not None:
+        limits = f"at least {parameter.min}" if parameter.max is None else f"from {parameter.min} to {parameter.max}"
+        wanted = f"{wanted}, {limits}"
+        parameter.help = f"{parameter.help} {limits.capitalize()}."
+        parameter.min = parameter.max = None  # only the help reads these
+    _refuse_with(parameter, wanted)
 
-    @property
-    def limits(self) -> str:
-        return f"at least {self.min}" if self.max is None else f"from {self.min} to {self.max}"
 
-    def __call__(self, value: Any, param: Any = None, ctx: Any = None) -> Any:
+def _refuse_with(parameter: Any, wanted: str) -> None:
+    """Replace Typer's refusal, which is pydantic's text and may not name the value."""
+    convert: Callable[[Any, Any], Any] = parameter.process_value
+
+    def convert_or_refuse(ctx: Any, value: Any) -> Any:
+        if value is None:  # the default, or a missing argument
+            return convert(ctx, value)
         with suppress(typer.BadParameter):
-            number = super().__call__(value, param, ctx)
-            if number is None or number >= self.min:  # the declared type lets NaN pass
-                return number
-        kind = "a whole number" if self.name.startswith("int") else "a number"
-        raise typer.BadParameter(f"{value!r} must be {kind}, {self.limits}", ctx, param)
+            return convert(ctx, value)
+        given = " ".join(value) if parameter.multiple else value
+        raise typer.BadParameter(f"{given!r} must be {wanted}", ctx, parameter)
+
+    parameter.process_value = convert_or_refuse

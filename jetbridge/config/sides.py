@@ -100,7 +100,8 @@ def of_joined_host(
                 raise InvalidConfiguration(reason=f"{reason}. Upgrade the control plane first")
     host_settings = [each for each in SETTINGS if each.label in _REPORTED | _HOST_ONLY]
     host_keys = {(each.group, each.name) for each in host_settings}
-    defaults = {each.field: each.default for each in host_settings} | {family.field: {} for family in FAMILIES}
+    defaults: dict[str, Any] = {each.field: each.default for each in host_settings}
+    defaults |= {family.field: {} for family in FAMILIES}
     defaults["pci_cleaner"] = ON_THE_HOST if has_cleaner else None
     defaults["pci_fabric_manager_command"] = ON_THE_HOST if has_fmpm else None
     origins = {key: file for key, file in controller.origins.items() if key not in host_keys and not family_of(key[0])}

@@ -26,7 +26,7 @@ def one_of(column: sa.ColumnElement[Any], constants: Iterable[str]) -> sa.Column
 class FilterableQuery:
     """A prebuilt query that returns all rows, or only those whose ``column`` is among some ids."""
 
-    def __init__(self, query: Select[Any], column: sa.Column[Any]) -> None:
+    def __init__(self, query: Select[*tuple[Any, ...]], column: sa.Column[Any]) -> None:
         self._all = query
         self._some = LookupQuery(query, column)
 
@@ -46,7 +46,7 @@ class LookupQuery:
     Frequent queries are built once, at import, because SQLAlchemy takes longer to build a statement than to run it.
     """
 
-    def __init__(self, query: Select[Any], column: sa.Column[Any]) -> None:
+    def __init__(self, query: Select[*tuple[Any, ...]], column: sa.Column[Any]) -> None:
         self._one = query.where(column == sa.bindparam("wanted"))
         self._many = query.where(column.in_(sa.bindparam("wanted", expanding=True)))
 

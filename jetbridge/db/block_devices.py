@@ -62,7 +62,8 @@ def record_host(conn: Connection, volume_id: str, host: str) -> None:
 
 def server_of(conn: Connection, volume_id: str) -> str | None:
     """Return the server that has the volume, or is about to get it."""
-    return conn.scalar(sa.select(_t.instance_uuid).where(_t.volume_id == volume_id))
+    server: str | None = conn.scalar(sa.select(_t.instance_uuid).where(_t.volume_id == volume_id))
+    return server
 
 
 def servers_to_reconcile(conn: Connection) -> list[str]:
@@ -97,5 +98,5 @@ def _device(row: Row[Any]) -> BlockDevice:
 def _connection(stored: dict[str, Any] | None) -> VolumeConnection | None:
     if stored is None:
         return None
-    pairs = {name: tuple(map(tuple, stored.get(name, ()))) for name in ("monitors", "limits")}
+    pairs: dict[str, Any] = {name: tuple(map(tuple, stored.get(name, ()))) for name in ("monitors", "limits")}
     return VolumeConnection(**(stored | pairs))

@@ -74,7 +74,7 @@ def _ports(conn: Connection, ids: Collection[str] | None = None) -> dict[str, Ro
     found: dict[str, RoutedPort] = {}
     rows: Iterable[Any] = conn.execute(_ALL_PORTS) if ids is None else _SOME_PORTS.among(conn, list(ids))
     for port_id, address, mac, project, host, server, group, floating, enabled, created_at, hostname, name in rows:
-        groups = () if group is None else (group,)
+        groups: tuple[str, ...] = () if group is None else (group,)
         if port_id in found:  # one row for each group
             groups = tuple(sorted((*found[port_id].groups, group)))
         since = created_at.replace(tzinfo=UTC).timestamp() if created_at else 0.0

@@ -6,6 +6,7 @@ import json
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import Any
 
 from oslo_config import types
 
@@ -38,7 +39,7 @@ WEIGHERS = tuple(
     metrics.MetricsWeigher num_instances.NumInstancesWeigher pci.PCIWeigher ram.RAMWeigher""".split()  # noqa: SIM905
 )
 
-TYPES: Mapping[tuple[str, str], types.ConfigType] = {
+TYPES: Mapping[tuple[str, str], types.ConfigType[Any]] = {
     ("scheduler", "discover_hosts_in_cells_interval"): types.Integer(min=-1),
     ("scheduler", "max_placement_results"): types.Integer(min=1),
     ("scheduler", "workers"): types.Integer(min=0),

@@ -102,7 +102,7 @@ def _extract(
                 raise ValueError(f"{entry.path} is missing")
             target = state / entry.path
             if entry.purpose != DATABASE and target.exists() and checksum(target) == entry.sha256:
-                _verify(entry, hashlib.file_digest(data, "sha256").hexdigest())  # type: ignore[arg-type]
+                _verify(entry, hashlib.file_digest(data, "sha256").hexdigest())  # type: ignore[call-overload]
                 continue
             if entry.purpose == IMAGE:
                 _require_space(entry, member.size, state, min_free_mb)

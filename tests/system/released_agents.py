@@ -15,10 +15,11 @@ from tests.system.joined import JoinedCloud
 
 VERSION = "0.2+released"
 PREVIOUS_RELEASE = "92229aa6"
+RELEASED_LIBRARIES = Path(__file__).parents[2] / ".venv/released"
 
 
 def unpack(commit, folder):
-    """Return the folder, with the commit's package in it."""
+    """Return the folder, with the commit's package and its version of Typer in it."""
     package = subprocess.run(
         ["git", "archive", commit, "jetbridge"], cwd=Path(__file__).parents[2], capture_output=True
     )
@@ -26,6 +27,7 @@ def unpack(commit, folder):
         pytest.skip(f"this checkout lacks commit {commit}")
     subprocess.run(["tar", "-x"], input=package.stdout, cwd=folder, check=True)
     (folder / "jetbridge/build_version.py").write_text(f"VERSION = {VERSION!r}\n")
+    (folder / "typer").symlink_to(RELEASED_LIBRARIES / "typer")
     return folder
 
 

@@ -244,9 +244,17 @@ def test_a_plain_address_is_used_as_it_is(site, mail, address):
     assert [each["To"] for each in mail.messages] == [address]
 
 
-def test_a_sender_that_would_be_misread_is_refused(site, mail):
+def test_a_sender_with_an_apostrophe_is_used_as_it_is(site, mail):
     body = mail.channel()
     body["mail"]["sender"] = "o'brien@example.org"
+    site.ok("PUT", f"{CHANNELS}/mail", body)
+    site.ok("PUT", EMAIL, {"address": "ana@example.org"}, "ana")
+    assert mail.messages[-1]["From"].endswith("<o'brien@example.org>")
+
+
+def test_a_sender_that_would_be_misread_is_refused(site, mail):
+    body = mail.channel()
+    body["mail"]["sender"] = "gpus@1.2.3.4"
     assert "cannot be the sender" in refusal(site.send("PUT", f"{CHANNELS}/mail", body))
 
 

@@ -24,8 +24,8 @@ def main(wheel_name: str, wheel_base64: str) -> None:
     if sys.version_info < MINIMUM_PYTHON:
         sys.exit(
             f"error: the client needs Python 3.11 or later, and this is {sys.version.split()[0]}.\n"
-            "On macOS or Windows, install Python 3.14 from python.org, and run this again in a new terminal.\n"
-            "With conda, run `conda create -n jetbridge python=3.14` and `conda activate jetbridge` first."
+            "On macOS or Windows, install Python 3.15 from python.org, and run this again in a new terminal.\n"
+            "With conda, run `conda create -n jetbridge python=3.15` and `conda activate jetbridge` first."
         )
     environment = Path.home() / ".local/share/jetbridge"
     try:

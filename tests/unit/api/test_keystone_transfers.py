@@ -28,7 +28,7 @@ class KeystoneHandler(BaseHTTPRequestHandler):
             "user": named,
             "project": named,
             "roles": [{"name": "member"}],
-            "catalog": [{"type": "identity", "endpoints": [{"interface": "internal", "url": url}]}],
+            "catalog": [{"id": "2", "type": "identity", "endpoints": [{"interface": "internal", "url": url}]}],
         }
         version = {"id": "v3.14", "status": "stable", "links": [{"rel": "self", "href": url}]}
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
