@@ -61,6 +61,8 @@ class Machine:
         )
 
     def _mount(self):
+        if (python := Path(sys.base_prefix)).is_relative_to("/opt"):  # the private /opt would hide it
+            self.host.run(f"mkdir -p .{python}; mount --bind -o ro {python} .{python}")
         self.host.run(
             f"mkdir -p opt/dependencies; mount --bind -o ro {DEPENDENCIES} opt/dependencies; mount --rbind opt /opt"
         )

@@ -61,8 +61,9 @@ def openstack_problems(words: list[str]) -> list[str]:
     if name is None:
         # The prose also names whole groups, such as `openstack quota`.
         return [] if any(each[: len(words)] == tuple(words) for each in OPENSTACK) else words
-    usage = OPENSTACK[name].load()(None, None).get_parser("openstack").format_help()
-    return unknown_options(words, set(re.findall(r"--?[a-z][\w-]*", usage)))
+    # The help hides --key-name, but only the newest clients know its successor.
+    parser = OPENSTACK[name].load()(None, None).get_parser("openstack")
+    return unknown_options(words, {flag for action in parser._actions for flag in action.option_strings})
 
 
 def problems_in_manual(program: str, check: Callable[[list[str]], list[str]]) -> dict[str, list[str]]:
