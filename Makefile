@@ -3,8 +3,8 @@ VENV := .venv
 BIN := $(VENV)/bin
 # The lab, guest, stock and OpenStack suites download what they build, and isolate their own machines.
 PYTEST := scripts/offline $(BIN)/pytest
-# One lock file serves every supported Python.
-LOCK := $(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-header $(if $(filter-out 0,$(UPGRADE)),--upgrade)
+# One lock file serves every supported Python. The package needs one version of each library for all of them.
+LOCK := $(BIN)/uv pip compile --quiet --universal --fork-strategy fewest --python-version 3.11 --generate-hashes --no-header $(if $(filter-out 0,$(UPGRADE)),--upgrade)
 
 # The tests start hundreds of processes. Without cached bytecode, each would compile the project again.
 export PYTHONDONTWRITEBYTECODE :=
