@@ -58,11 +58,19 @@ class Windows:
         try:
             for command in (["wineserver", "-p"], ["wine", "wineboot", "--init"], ["wine", "winecfg", "/v", "win10"]):
                 subprocess.run(command, env=self.environment, check=True)
+            self._add_random_source()
             yield self
         finally:
             subprocess.run(["wineserver", "-k"], env=self.environment)  # ends only this prefix's programs
             subprocess.run(["wineserver", "-w"], env=self.environment)
             shutil.rmtree(self.folder / "prefix")
+
+    def _add_random_source(self):
+        """pydantic needs this library of Windows 10, which Debian 12's Wine lacks. Forward it to its predecessor."""
+        library, exports = self.folder / "prefix/drive_c/windows/system32/bcryptprimitives.dll", self.folder / "dll.def"
+        if not library.exists():
+            exports.write_text("EXPORTS\nProcessPrng = advapi32.SystemFunction036\n")
+            subprocess.run(["ld", "-m", "i386pep", "--shared", "--entry=0", "-o", library, exports], check=True)
 
     def start(self, *words, stream=subprocess.PIPE, **variables):
         streams = {"stdin": stream, "stdout": stream, "stderr": stream}
