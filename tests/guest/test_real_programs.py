@@ -6,6 +6,7 @@ import json
 import re
 import shlex
 import tarfile
+import textwrap
 
 import pytest
 
@@ -68,6 +69,11 @@ def guest(tmp_path):
     return Guest(tmp_path)
 
 
+def write_training(guest, program):
+    """Since Python 3.14, a DataLoader's workers come from a fork server, which imports the script."""
+    (guest.home / "train.py").write_text('if __name__ == "__main__":\n' + textwrap.indent(MODEL + program, "    "))
+
+
 def stop_training(guest, line):
     """Shut the guest down during the training. Return the step that the job had loaded, and the one that it saved."""
     (guest.home / "training").unlink(missing_ok=True)
@@ -84,7 +90,7 @@ def test_twenty_stops_in_a_row_each_leave_a_checkpoint(guest):
     lines = [TORCHRUN, "python train.py | tee log", "bash train.sh", f"timeout 1h {TORCHRUN} 2>&1 | tee log", TORCHRUN]
     step = 0
     for line, program in itertools.product(lines * 2, (EXAMPLE, EXITING)):
-        (guest.home / "train.py").write_text(MODEL + program)
+        write_training(guest, program)
         loaded, saved = stop_training(guest, line)
         assert step == loaded < saved
         step = saved
@@ -93,12 +99,12 @@ def test_twenty_stops_in_a_row_each_leave_a_checkpoint(guest):
 
 def test_the_manuals_example_keeps_its_checkpoint_when_it_is_killed_during_a_save(guest):
     guest.init_conda("ml")
-    (guest.home / "train.py").write_text(MODEL + EXAMPLE)
+    write_training(guest, EXAMPLE)
     _, step = stop_training(guest, "python train.py")
     # The kernel kills a program that writes more than this into a file.
     limit = "import resource; resource.setrlimit(resource.RLIMIT_FSIZE, (10**7, 10**7))\n"
     limit += f"signal.signal(signal.SIGXFSZ, signal.SIG_DFL); total_steps = {step + 1}\n"
-    (guest.home / "train.py").write_text(MODEL + limit + EXAMPLE)
+    write_training(guest, limit + EXAMPLE)
     assert guest.run("python", "train.py").exit_code == 153
     assert (guest.home / "checkpoint.new").stat().st_size == 10**7
     assert guest.load("checkpoint.pt") == step
@@ -107,13 +113,13 @@ def test_the_manuals_example_keeps_its_checkpoint_when_it_is_killed_during_a_sav
 def test_a_save_can_use_torchruns_store(guest):
     guest.init_conda("ml")
     example = EXAMPLE.replace("def save():\n", "def save():\n    dist.barrier(dist.new_group())\n")
-    (guest.home / "train.py").write_text(MODEL + example)
+    write_training(guest, example)
     assert stop_training(guest, TORCHRUN) == (0, guest.load("checkpoint.pt"))
 
 
 def test_a_stop_reaches_the_program_behind_conda_run(guest):
     guest.init_conda()
-    (guest.home / "train.py").write_text(MODEL + EXITING)
+    write_training(guest, EXITING)
     line = "conda run --no-capture-output -n ml python train.py"
     assert stop_training(guest, line) == (0, guest.load("checkpoint.pt"))
 
@@ -121,7 +127,7 @@ def test_a_stop_reaches_the_program_behind_conda_run(guest):
 @pytest.mark.parametrize("shell", ["bash", "sh"])
 def test_a_script_for_slurm_passes_the_stop_on_as_sigusr1(guest, shell):
     guest.init_conda("ml")
-    (guest.home / "train.py").write_text(MODEL + EXAMPLE.replace("SIGTERM", "SIGUSR1"))
+    write_training(guest, EXAMPLE.replace("SIGTERM", "SIGUSR1"))
     (guest.home / "train.sh").write_text(
         "trap 'kill -USR1 $pid; wait $pid' TERM; python train.py & pid=$!; wait $pid\n"
     )
