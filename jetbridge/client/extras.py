@@ -19,7 +19,7 @@ REQUIREMENTS = (
     "PyYAML>=6",
     "requests>=2.31",
     "rich>=13",
-    "typer>=0.37",
+    "typer>=0.37,<0.38",
     "typing-extensions>=4.12",
     'uvloop>=0.20; sys_platform != "win32"',
     "websockets>=15",
