@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import closing, suppress
 from pathlib import Path
 
-from jetbridge.api import flavor_review
+from jetbridge.api.health import flavor_review
 from jetbridge.config.settings import Settings
 from jetbridge.db import damage
 from jetbridge.db.engine import Database

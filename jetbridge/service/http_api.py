@@ -6,8 +6,8 @@ import logging
 from collections.abc import Callable
 from functools import partial
 
-from jetbridge.api.admin_notices import FaultWatch
 from jetbridge.api.app import create_app
+from jetbridge.api.health.admin_notices import FaultWatch
 from jetbridge.api.jetbridge.network_adoption import adopt_if_requested
 from jetbridge.api.services import ApiServices
 from jetbridge.config.sessions import is_configured

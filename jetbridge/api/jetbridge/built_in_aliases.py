@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 
-from jetbridge.api import flavor_review
+from jetbridge.api.health import flavor_review
 from jetbridge.api.services import ApiServices
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.pci.alias import SUFFIXES, built_in_alias

@@ -9,12 +9,12 @@ from dataclasses import replace
 from fastapi import APIRouter
 from pydantic import Field, StrictBool
 
-from jetbridge.api import flavor_review
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import ComputeCall
 from jetbridge.api.compute import server_flavors
 from jetbridge.api.fields import Body, Line
-from jetbridge.api.flavor_review import Review
+from jetbridge.api.health import flavor_review
+from jetbridge.api.health.flavor_review import Review
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.flavor_proposals import RULE
 from jetbridge.api.jetbridge.names import Names, NamesOf

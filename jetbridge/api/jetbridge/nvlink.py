@@ -7,10 +7,10 @@ from collections.abc import Collection, Hashable, Sequence
 from fastapi import APIRouter
 
 from jetbridge.accelerator.profile import PROFILE
-from jetbridge.api import flavor_review
 from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.call import Call, ComputeCall
-from jetbridge.api.flavor_review import Review
+from jetbridge.api.health import flavor_review
+from jetbridge.api.health.flavor_review import Review
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns

@@ -10,9 +10,9 @@ from datetime import UTC, datetime, timedelta
 from fastapi import APIRouter
 
 from jetbridge import __version__
-from jetbridge.api import idle_gpus
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.server_views import timestamp
+from jetbridge.api.health import idle_gpus
 from jetbridge.api.jetbridge import channels, drain, flavor_sizes, joining, space
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.recovery.routes import backups

@@ -13,7 +13,7 @@ SOURCES = (
     "model/flavor_fit.py",
     "model/nvlink_fit.py",
     "api/jetbridge/nvlink.py",
-    "api/flavor_review.py",
+    "api/health/flavor_review.py",
 )
 CODE = r"(?:config|spec|alias|placement|filter|vgpu|host|device|request|refused|nova|flavor)\.[a-z-]+"
 

@@ -15,7 +15,7 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import NamedTuple
 
-from jetbridge.api import idle_gpus, left_gpus
+from jetbridge.api.health import former_members, idle_gpus
 from jetbridge.api.jetbridge import space
 from jetbridge.api.jetbridge.recovery.routes import backups
 from jetbridge.api.services import ApiServices
@@ -176,7 +176,7 @@ class FaultWatch:
     def _left_gpus(self, kinds: Collection[Kind]) -> dict[Kind, Callable[[Connection], Iterator[Fault]]]:
         """Return the finders of two faults for each person, so that admins hear again when someone begins to wait."""
         users = self.users() if Kind.GPUS_LEFT in kinds else ()
-        left = left_gpus.find(self.services.database, users, self.user_name) if users else []
+        left = former_members.find(self.services.database, users, self.user_name) if users else []
         held = [Fault(each.user, each.sentence, ("user",)) for each in left]
         wanted = [
             Fault(each.user, Sentence("fault.left_gpu_wanted", each.sentence.fields), ("user",))

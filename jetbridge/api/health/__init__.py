@@ -1,0 +1,1 @@
+"""What is wrong with the installation, and how admins are told."""
