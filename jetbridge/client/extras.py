@@ -13,7 +13,6 @@ from importlib.util import find_spec
 from jetbridge.client.errors import USAGE, ClientError
 
 REQUIREMENTS = (
-    "httpcore>=1.0.7",
     "pathspec>=1.1",
     "pydantic>=2.12",
     "PyYAML>=6",
@@ -21,14 +20,15 @@ REQUIREMENTS = (
     "rich>=13",
     "typer>=0.37,<0.38",
     "typing-extensions>=4.12",
+    "urllib3>=2.8.1",
     'uvloop>=0.20; sys_platform != "win32"',
+    "webencodings>=0.6",
     "websockets>=15",
     "xxhash>=3",
 )
 
 EXTRA = "openstack"
 EXTRA_REQUIREMENTS = {
-    "httpx": "httpx>=0.27",
     "keystoneauth1": "keystoneauth1>=5.6",
     "lxml": "lxml>=5",
     "openstack": "openstacksdk>=4",

@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 from jetbridge.client.errors import USAGE, ClientError
 from jetbridge.client.extras import pip_install
 
-_SOCKS_MODULES = ("socksio", "python_socks")
+_SOCKS_MODULES = ("socks", "python_socks")
 
 
 def proxy_for(url: str) -> str | None:
@@ -30,10 +30,10 @@ def proxy_for(url: str) -> str | None:
     proxy: str | None = select_proxy(url, get_environ_proxies(url))
     if not proxy:
         return None
-    # Desktops write socks:// for SOCKS 5.
-    proxy = re.sub("^socks://", "socks5h://", proxy if "://" in proxy else f"http://{proxy}").rstrip("/")
+    # Desktops write socks:// for SOCKS 5. The proxy resolves names, which may exist only behind it.
+    proxy = re.sub("^socks5?://", "socks5h://", proxy if "://" in proxy else f"http://{proxy}").rstrip("/")
     scheme, bypass = proxy.partition("://")[0], f"add {host} to no_proxy"
-    if scheme not in ("http", "https", "socks5", "socks5h"):
+    if scheme not in ("http", "https", "socks5h"):
         raise ClientError(
             f"a {scheme}:// proxy is not supported: use http://, https:// or socks5h://, or {bypass}", USAGE
         )
@@ -42,7 +42,7 @@ def proxy_for(url: str) -> str | None:
     if not all(map(importlib.util.find_spec, _SOCKS_MODULES)):
         raise ClientError(
             "the environment names a SOCKS proxy, which needs two more packages: run"
-            f" `{pip_install(['socksio', 'python-socks[asyncio]'])}`, or {bypass}",
+            f" `{pip_install(['PySocks', 'python-socks[asyncio]'])}`, or {bypass}",
             USAGE,
         )
     return proxy if re.search(r":\d+$", proxy) else f"{proxy}:1080"

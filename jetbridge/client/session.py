@@ -102,7 +102,7 @@ class Session:
                 f"cannot load the CA file {self.verify}: {error}. Correct cacert or OS_CACERT", USAGE
             ) from None
 
-    def _tls_advice(self, error: Exception) -> str:
+    def _tls_advice(self, error: BaseException) -> str:
         if "mismatch" in str(error):
             return "Use the certificate's name. `jetbridge login https://NAME:PORT` stores it"
         if isinstance(self.verify, str) and self.verify != os.environ.get("OS_CACERT"):
@@ -260,22 +260,19 @@ class Session:
 
     @contextmanager
     def _connection_errors(self) -> Iterator[None]:
-        import httpcore
-
-        from jetbridge.client.transport import ERRORS
+        from jetbridge.client.transport import ERRORS, cause_of, may_have_arrived
 
         try:
             yield
-        except httpcore.ProxyError as error:
-            raise self._proxy_error(error) from None
-        except httpcore.ConnectError as error:
-            raise self._connect_error(error) from None
-        except httpcore.TimeoutException as error:
-            kind = ClientError if isinstance(error, httpcore.ConnectTimeout) else NoReply
-            raise kind(f"{self.base} did not answer within {self.seconds:.0f} s", UNREACHABLE) from None
         except ValueError:
             raise ClientError(f"{self.base!r} is not an address: write --url http://HOST:PORT", USAGE) from None
-        except ERRORS as error:
+        except ERRORS as failure:
+            error = cause_of(failure)
+            if isinstance(error, TimeoutError):
+                kind = NoReply if may_have_arrived(failure) else ClientError
+                raise kind(f"{self.base} did not answer within {self.seconds:.0f} s", UNREACHABLE) from None
+            if not may_have_arrived(failure):
+                raise self._connect_error(error) from None
             fix = " If it has TLS, give `jetbridge login` a new invitation, or use https:// in clouds.yaml or --url."
             fix = fix if self.base.startswith("http:") else ""
             raise NoReply(
@@ -284,7 +281,7 @@ class Session:
                 headline=_NOT_LOGGED_IN if self.missing_clouds_file else "",
             ) from None
 
-    def _connect_error(self, error: Exception) -> ClientError:
+    def _connect_error(self, error: BaseException) -> ClientError:
         if "SSL" not in str(error) and proxy_for(self.base):
             return self._proxy_error(error)
         if "certificate has expired" in str(error):
@@ -316,7 +313,7 @@ class Session:
     @contextmanager
     def downloading(self, path: str) -> Iterator[tuple[int, Iterator[bytes]]]:
         """Yield the size and data of the body at ``path``, after an earlier request has logged in. Raises ``ClientError``."""
-        from jetbridge.client.transport import ERRORS
+        from jetbridge.client.transport import ERRORS, cause_of
 
         try:
             with self._http.download(path, self.seconds) as (response, chunks):
@@ -324,7 +321,7 @@ class Session:
                     self._parse_response(response)
                 yield int(response.headers.get("content-length", 0)), chunks
         except ERRORS as error:
-            raise ClientError(f"the download from {self.base} was interrupted: {error}", FAILURE) from None
+            raise ClientError(f"the download from {self.base} was interrupted: {cause_of(error)}", FAILURE) from None
 
     def _parse_response(self, response: Any) -> Any:
         if not response.content and response.status_code < 300:
@@ -356,7 +353,7 @@ class Session:
             fix = f". If the password has changed, run `jetbridge login {self.base}`"
         return ClientError(f"{self.base} refused the credentials, {hint}: {message.rstrip('.')}{fix}", FAILURE)
 
-    def _proxy_error(self, error: Exception) -> ClientError:
+    def _proxy_error(self, error: BaseException) -> ClientError:
         return ClientError(
             f"cannot reach {self.base} through the environment's proxy: {error}. Correct https_proxy, http_proxy or"
             f" all_proxy, or add {urlsplit(self.base).hostname} to no_proxy",

@@ -1,36 +1,35 @@
-"""Sends the client's HTTP requests.
-
-It uses httpcore without httpx, whose import would take a third of a short command's time.
-"""
+"""Sends the client's HTTP requests with urllib3, and tells what its errors mean."""
 
 from __future__ import annotations
 
-import base64
 import json
+import re
 import ssl
+import time
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import closing, contextmanager
-from typing import TYPE_CHECKING, Any, NamedTuple
-from urllib.parse import SplitResult, quote, unquote, urlencode, urlsplit
+from contextlib import contextmanager
+from typing import Any, NamedTuple
+from urllib.parse import quote, unquote, urlencode
 
-import httpcore
+import urllib3
+from urllib3.exceptions import ConnectTimeoutError, HTTPError, InsecureRequestWarning, ProxyError
 
+from jetbridge.client.errors import ClientError
 from jetbridge.client.proxies import proxy_for
 
-if TYPE_CHECKING:
-    from http.client import HTTPResponse
-
-ERRORS = (httpcore.NetworkError, httpcore.ProtocolError, httpcore.ProxyError, httpcore.TimeoutException)
+ERRORS = (HTTPError,)
 """The ways in which a request or a download can break off."""
 
 _CHUNK = 1 << 20
-_KEEP_ALIVE_SECONDS = 5.0
+_IDLE_SECONDS = 5.0
+"""An older connection is not reused, because a firewall may have dropped it silently."""
+_POOL_SIZE = 10
+_DOT_SEGMENT = re.compile(r"(?<=/)\.\.?(?=/|$)")
 
 
 class Response(NamedTuple):
     status_code: int
     headers: Mapping[str, str]
-    """Names are in lower case."""
     content: bytes
 
     def json(self) -> Any:
@@ -41,21 +40,18 @@ class Transport:
     """Keeps a connection to ``base`` open. Raises ``ValueError`` if that is no HTTP address."""
 
     def __init__(self, base: str, credentials: tuple[str, str] | None, tls: ssl.SSLContext | None) -> None:
-        parts = urlsplit(base)
-        if parts.scheme not in ("http", "https") or not parts.hostname:
+        url = urllib3.util.parse_url(base)
+        if url.scheme not in ("http", "https") or not url.host:
             raise ValueError(base)
-        self._scheme, self._port, self._prefix, self._tls = parts.scheme, parts.port, parts.path.rstrip("/"), tls
-        self._host = parts.hostname.encode("idna").decode()
-        authority = f"[{self._host}]" if ":" in self._host else self._host
-        self.headers = {"Host": f"{authority}:{self._port}" if self._port else authority, "User-Agent": "jetbridge"}
+        self._base = url._replace(auth=None, query=None, fragment=None).url.rstrip("/")
+        login = ":".join(credentials) if credentials else _login_in(url)
+        self.headers = urllib3.make_headers(user_agent="jetbridge", basic_auth=login, basic_auth_encoding="utf-8")
         """Sent with every request."""
-        if credentials := credentials or _credentials_in(parts):
-            self.headers["Authorization"] = f"Basic {base64.b64encode(':'.join(credentials).encode()).decode()}"
-        self._proxy = _proxy(base)
-        self._pool = httpcore.ConnectionPool(ssl_context=tls, proxy=self._proxy, keepalive_expiry=_KEEP_ALIVE_SECONDS)
+        self._pool = _pool(proxy_for(base), tls)
+        self._used_at = time.monotonic()
 
     def close(self) -> None:
-        self._pool.close()
+        self._pool.clear()
 
     def request(
         self,
@@ -67,84 +63,94 @@ class Transport:
         seconds: float,
     ) -> Response:
         """Raises one of ``ERRORS``."""
-        query = f"?{encoded}" if (encoded := urlencode(parameters, doseq=True)) else ""
-        if content is None and method in ("POST", "PUT", "PATCH"):
-            content = b""
-        with self._stream(method, path + query, headers, content, seconds) as reply:
-            return Response(reply.status, _headers_of(reply), reply.read())
+        if query := urlencode(parameters, doseq=True):
+            path += f"?{query}"
+        if content is not None and not isinstance(content, bytes):
+            content = _upload(content)
+        with self._open(method, path, headers, content, seconds) as reply:
+            return Response(reply.status, reply.headers, reply.read())
 
     @contextmanager
     def download(self, path: str, seconds: float) -> Iterator[tuple[Response, Iterator[bytes]]]:
-        """Send a GET. Yield the response, and its body unless that is an error's. Raises one of ``ERRORS``.
+        """Send a GET. Yield the response, and its body unless that is an error's. Raises one of ``ERRORS``."""
+        with self._open("GET", path, {}, None, seconds) as reply:
+            error = b"" if reply.status == 200 else reply.read(_CHUNK)
+            yield Response(reply.status, reply.headers, error), reply.stream(_CHUNK, decode_content=False)
 
-        httpcore takes a socket's data in pieces of 64 KiB, and copies each three times, so it is used only for a proxy.
-        """
-        import http.client  # slow to import, and few commands download
-
-        if self._proxy:
-            with self._stream("GET", path, {}, None, seconds) as proxied:
-                error = b"" if proxied.status == 200 else proxied.read()
-                yield Response(proxied.status, _headers_of(proxied), error), proxied.iter_stream()
-            return
-        connection = (
-            http.client.HTTPSConnection(self._host, self._port or 443, timeout=seconds, context=self._tls)
-            if self._tls
-            else http.client.HTTPConnection(self._host, self._port or 80, timeout=seconds)
-        )
-        with closing(connection):
-            with _as_read_error():
-                connection.request("GET", self._target(path), headers=self.headers)
-                reply = connection.getresponse()
-                error = b"" if reply.status == 200 else reply.read(_CHUNK)
-            with reply:
-                headers = {name.lower(): value for name, value in reply.getheaders()}
-                yield Response(reply.status, headers, error), _body(reply)
-
-    def _stream(self, method: str, path: str, headers: Mapping[str, str], content: Any, seconds: float) -> Any:
-        return self._pool.stream(
+    def _open(
+        self, method: str, path: str, headers: Mapping[str, str], body: bytes | Iterable[bytes] | None, seconds: float
+    ) -> urllib3.BaseHTTPResponse:
+        if time.monotonic() - self._used_at > _IDLE_SECONDS:
+            self.close()
+        self._used_at = time.monotonic()
+        # urllib3 would resolve a name such as "..", and so address another resource.
+        path = _DOT_SEGMENT.sub(lambda dots: "%2E" * len(dots[0]), quote(path, safe="%/?&=+:@,;"))
+        return self._pool.urlopen(
             method,
-            httpcore.URL(scheme=self._scheme, host=self._host, port=self._port, target=self._target(path)),
-            headers=[(name, value.encode()) for name, value in {**self.headers, **headers}.items()],
-            content=content,
-            extensions={"timeout": dict.fromkeys(("connect", "read", "write", "pool"), seconds)},
+            self._base + path,
+            headers={**self.headers, **headers},
+            body=body,
+            timeout=seconds,
+            retries=False,
+            redirect=False,
+            preload_content=False,
         )
 
-    def _target(self, path: str) -> str:
-        return quote(self._prefix + path, safe="%/?&=+:@,;")
+
+def cause_of(error: BaseException) -> BaseException:
+    """Return the error of the socket or of TLS that urllib3 has wrapped."""
+    for inner in (error.__cause__, *error.args):
+        if isinstance(inner, BaseException):
+            return cause_of(inner)
+    return error
 
 
-def _credentials_in(url: SplitResult) -> tuple[str, str] | None:
-    return (unquote(url.username), unquote(url.password or "")) if url.username else None
+def may_have_arrived(error: HTTPError) -> bool:
+    """Return whether the service may have received the request that failed with ``error``."""
+    cause = cause_of(error)
+    if isinstance(cause, ssl.SSLError):  # any other is the handshake's
+        return isinstance(cause, ssl.SSLEOFError | ssl.SSLSyscallError | ssl.SSLZeroReturnError)
+    if isinstance(error, ProxyError):  # urllib3 also raises it if the connection closes after the request
+        refused_tunnel = type(error.original_error) is OSError
+        return not refused_tunnel and not isinstance(error.original_error, ConnectTimeoutError)
+    return not isinstance(error, ConnectTimeoutError)
 
 
-def _proxy(base: str) -> httpcore.Proxy | None:
-    if not (url := proxy_for(base)):
+def _login_in(url: urllib3.util.Url) -> str | None:
+    if not url.auth:
         return None
-    parts = urlsplit(url)
-    credentials = _credentials_in(parts)
-    return httpcore.Proxy(
-        httpcore.URL(scheme=parts.scheme, host=(parts.hostname or "").encode("idna"), port=parts.port, target="/"),
-        auth=(credentials[0].encode(), credentials[1].encode()) if credentials else None,
-    )
+    user, _, password = url.auth.partition(":")
+    return unquote(f"{user}:{password}")
 
 
-def _headers_of(reply: httpcore.Response) -> dict[str, str]:
-    return {name.decode("latin-1").lower(): value.decode("latin-1") for name, value in reply.headers}
+def _pool(proxy: str | None, tls: ssl.SSLContext | None) -> urllib3.PoolManager:
+    options: dict[str, Any] = {"maxsize": _POOL_SIZE}
+    if tls:
+        options.update(ssl_context=tls, cert_reqs=tls.verify_mode)
+        if tls.verify_mode == ssl.CERT_NONE:  # the user has turned the check off
+            urllib3.disable_warnings(InsecureRequestWarning)
+    if not proxy:
+        return urllib3.PoolManager(**options)
+    url = urllib3.util.parse_url(proxy)
+    address = url._replace(auth=None).url
+    login = _login_in(url)
+    if proxy.startswith("socks"):
+        from urllib3.contrib.socks import SOCKSProxyManager
+
+        user, _, password = (login or "").partition(":")
+        return SOCKSProxyManager(address, user or None, password or None, **options)
+    if url.scheme == "https":
+        from requests.utils import DEFAULT_CA_BUNDLE_PATH
+
+        options["proxy_ssl_context"] = ssl.create_default_context()
+        options["proxy_ssl_context"].load_verify_locations(DEFAULT_CA_BUNDLE_PATH)
+    headers = urllib3.make_headers(proxy_basic_auth=login, proxy_basic_auth_encoding="utf-8")
+    return urllib3.ProxyManager(address, proxy_headers=headers, **options)
 
 
-def _body(reply: HTTPResponse) -> Iterator[bytes]:
-    with _as_read_error():
-        while chunk := reply.read(_CHUNK):
-            yield chunk
-    if reply.length:
-        raise httpcore.RemoteProtocolError(f"the connection closed {reply.length} bytes before the end")
-
-
-@contextmanager
-def _as_read_error() -> Iterator[None]:
-    import http.client
-
+def _upload(chunks: Iterable[bytes]) -> Iterator[bytes]:
+    """Yield the chunks. urllib3 would take an error of their file for one of the connection."""
     try:
-        yield
-    except (OSError, http.client.HTTPException) as error:
-        raise httpcore.ReadError(str(error)) from error
+        yield from chunks
+    except OSError as error:
+        raise ClientError(f"cannot read the data to upload: {error}") from error

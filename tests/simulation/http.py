@@ -1,4 +1,4 @@
-"""HTTP within the simulation: a request of httpx, httpcore or requests is a call of the application that serves its port."""
+"""HTTP within the simulation: a request of httpx, urllib3 or requests is a call of the application that serves its port."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from typing import TypeVar
 
 import anyio.from_thread
 import anyio.to_thread
-import httpcore
 import httpx
 import requests.adapters
+import urllib3
 
 from tests.simulation.scheduler import Process, Task, scheduler
 from tests.simulation.sockets import new_event_loop
@@ -115,13 +115,13 @@ def _send_for_httpx(transport: httpx.HTTPTransport, request: httpx.Request) -> h
         raise httpx.ConnectError(str(error)) from error
 
 
-def _send_for_httpcore(pool: httpcore.ConnectionPool, request: httpcore.Request) -> httpcore.Response:
-    url, content = bytes(request.url).decode(), b"".join(request.stream)
+def _send_for_urllib3(pool, method: str, url: str, *, headers, body, **options) -> urllib3.HTTPResponse:
+    content = body if body is None or isinstance(body, bytes) else b"".join(body)
     try:
-        reply = _exchange(httpx.Request(request.method.decode(), url, headers=request.headers, content=content))
+        reply = _exchange(httpx.Request(method, url, headers=headers, content=content))
     except ConnectionError as error:
-        raise httpcore.ConnectError(str(error)) from error
-    return httpcore.Response(reply.status_code, headers=reply.headers.raw, content=reply.content)
+        raise urllib3.exceptions.NewConnectionError(None, str(error)) from error
+    return urllib3.HTTPResponse(io.BytesIO(reply.content), reply.headers, reply.status_code, preload_content=False)
 
 
 def _send_for_requests(adapter, request: requests.PreparedRequest, **options) -> requests.Response:
@@ -152,7 +152,7 @@ def _run_from_request_thread(function, *arguments):
 
 def install() -> None:
     httpx.HTTPTransport.handle_request = _send_for_httpx
-    httpcore.ConnectionPool.handle_request = _send_for_httpcore
+    urllib3.PoolManager.urlopen = _send_for_urllib3
     requests.adapters.HTTPAdapter.send = _send_for_requests
     anyio.to_thread.run_sync = _run_in_request_thread
     anyio.from_thread.run = _run_from_request_thread

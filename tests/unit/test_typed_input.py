@@ -163,8 +163,8 @@ def test_the_api_client_uses_that_proxy(environment):
         Client("http://gpu.test:8774").get("/x")
 
 
-@pytest.mark.skipif(bool(importlib.util.find_spec("socksio")), reason="the packages for SOCKS are installed")
+@pytest.mark.skipif(bool(importlib.util.find_spec("python_socks")), reason="the packages for SOCKS are installed")
 def test_a_socks_proxy_names_the_packages_that_it_needs(environment):
     environment("all_proxy", "socks://127.0.0.1:1")
-    with pytest.raises(CliError, match="pip install --prefer-binary socksio"):
+    with pytest.raises(CliError, match="pip install --prefer-binary PySocks"):
         Client("https://gpu.test:8774").get("/x")

@@ -15,8 +15,6 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-import httpx
-
 from jetbridge import limits
 from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
 from jetbridge.cli.shared.transfer import with_progress
@@ -59,23 +57,30 @@ def local_image(source: str, checksum: str | None) -> Iterator[Path]:
 
 def _download(url: str, target: Path) -> Path:
     """Follow redirects one by one, because each address may have another proxy."""
-    location, headers, trust = url, {"Accept-Encoding": "identity"}, httpx.create_ssl_context()
+    import requests
+
+    from jetbridge.client.transport import ERRORS, cause_of
+
+    web = requests.Session()
+    web.trust_env = False
+    web.verify = os.environ.get("SSL_CERT_FILE") or os.environ.get("SSL_CERT_DIR") or True
     try:
+        request = web.prepare_request(requests.Request("GET", url, headers={"Accept-Encoding": "identity"}))
         for _ in range(_MAX_REDIRECTS):
-            with (
-                httpx.Client(proxy=proxy_for(location), trust_env=False, verify=trust, timeout=_TIMEOUT_SECONDS) as web,
-                web.stream("GET", location, headers=headers) as response,
-            ):
-                if response.next_request:
-                    location, headers = str(response.next_request.url), dict(response.next_request.headers)
+            proxy = proxy_for(str(request.url))
+            web.proxies = {"all": proxy} if proxy else {}
+            with web, web.send(request, stream=True, allow_redirects=False, timeout=_TIMEOUT_SECONDS) as response:
+                if response.next:
+                    request = response.next
                     continue
                 if response.status_code != 200:
                     raise CliError(f"cannot download {url}: the server answered {response.status_code}. Check the URL")
                 length = response.headers.get("content-length", "")
                 size = int(length) if length.isdecimal() else None
-                return _store(with_progress("Downloading", size, response.iter_raw()), target)
-    except (httpx.HTTPError, httpx.InvalidURL, ValueError) as error:
-        raise CliError(f"cannot download {url}: {error}") from None
+                chunks = response.raw.stream(_CHUNK, decode_content=False)
+                return _store(with_progress("Downloading", size, chunks), target)
+    except (requests.RequestException, *ERRORS, ValueError) as error:
+        raise CliError(f"cannot download {url}: {cause_of(error)}") from None
     raise CliError(f"cannot download {url}: it redirects more than {_MAX_REDIRECTS} times. Check the URL")
 
 
