@@ -9,23 +9,27 @@ from __future__ import annotations
 from typing import Any, ClassVar, Self
 
 from jetbridge.sentences import Sentence
+from jetbridge.sentences.prose import with_fix
 
 
 class JetbridgeError(Exception):
     """Base of all errors.
 
-    Built from keyword arguments that fill ``template``, or from one ready message:
-    ``PciInvalidAlias(reason="...")`` or ``JetbridgeError("text")``. A refusal that a member can meet also has a
-    plain ``sentence``, of which the message is the detail.
+    Built from keyword arguments that fill ``template``, or from a ready cause: ``PciInvalidAlias(reason="...")`` or
+    ``JetbridgeError("text")``. ``fix`` says what to do, and may be empty. The ``message`` is the cause and the fix.
+    A refusal that a member can meet also has a plain ``sentence``, of which the message is the detail.
     """
 
     template: ClassVar[str] = "An unknown error occurred."
+    fix_template: ClassVar[str] = "{fix}"
     http_status: ClassVar[int] = 500
     sentence: Sentence | None = None
 
-    def __init__(self, message: str | None = None, **facts: Any) -> None:
+    def __init__(self, cause: str | None = None, *, fix: str = "", **facts: Any) -> None:
         self.facts = facts
-        self.message = self.template.format(**facts) if message is None else message
+        self.cause = self.template.format(**facts) if cause is None else cause
+        self.fix = self.fix_template.format(fix=fix, **facts) if cause is None else fix
+        self.message = with_fix(self.cause, self.fix)
         super().__init__(self.message)
 
     @property
@@ -36,6 +40,12 @@ class JetbridgeError(Exception):
     def with_sentence(self, code: str, **fields: Any) -> Self:
         self.sentence = Sentence.of(code, **fields)
         return self
+
+    def reworded(self, cause: str, fix: str | None = None) -> Self:
+        """Return an error of the same class and facts with another cause, and with another fix if one is given."""
+        error = type(self)(cause, fix=self.fix if fix is None else fix, **self.facts)
+        error.sentence = self.sentence
+        return error
 
 
 def error_text(error: Exception) -> str:
@@ -70,13 +80,15 @@ class Forbidden(JetbridgeError):
 class OverQuota(Forbidden):
     """The request would exceed a limit of its project or user."""
 
-    template = "Quota exceeded for {limits}. Free some, or ask an admin to raise the limit."
+    template = "Quota exceeded for {limits}"
+    fix_template = "free some, or ask an admin to raise the limit."
 
 
 class LimitReached(Forbidden):
     """One more object or session would exceed an option. Existing ones are not affected."""
 
-    template = "Too many {objects}: the limit is {limit}. {fix}, or ask an admin to raise {option}."
+    template = "Too many {objects}: the limit is {limit}"
+    fix_template = "{fix}, or ask an admin to raise {option}."
 
 
 class TooManyLogins(JetbridgeError):
@@ -188,7 +200,8 @@ class PciRequestAliasNotDefined(Invalid):
 class PciInvalidRequest(Invalid):
     """The value of ``pci_passthrough:alias`` in a flavor breaks its grammar."""
 
-    template = "Invalid value {value!r} for extra spec pci_passthrough:alias: {reason}. Write NAME:COUNT, several separated by commas, for example GPU:1,NIC:2."
+    template = "Invalid value {value!r} for extra spec pci_passthrough:alias: {reason}"
+    fix_template = "write NAME:COUNT, several separated by commas, for example GPU:1,NIC:2."
 
 
 class ImagePCINUMAPolicyForbidden(Forbidden):
@@ -208,7 +221,7 @@ class InvalidNumaRequest(Invalid):
 class ImageNumaForbidden(Forbidden):
     """An image property contradicts what the flavor fixes about the guest's CPUs or memory."""
 
-    template = "Image property {image_field}={image!r} may not override the flavor's {flavor_field}={flavor!r}: {fix}"
+    template = "Image property {image_field}={image!r} may not override the flavor's {flavor_field}={flavor!r}"
 
 
 class PciDeviceUnsupportedHypervisor(JetbridgeError):
@@ -384,7 +397,7 @@ class ForbiddenWithAccelerators(NotSupported):
 
 
 class ForbiddenPortsWithAccelerator(NotSupported):
-    template = "{action} is not supported for server {server} and port {port}, whose device is an accelerator: {fix}"
+    template = "{action} is not supported for server {server} and port {port}, whose device is an accelerator"
 
 
 # --- hypervisor -------------------------------------------------------------------------------
@@ -394,6 +407,12 @@ class HypervisorError(JetbridgeError):
     """The hypervisor refused or failed a call; the message is the hypervisor's own."""
 
     template = "{operation} failed on {host}: {reason}"
+
+
+class CallStillRunning(HypervisorError):
+    """The call has timed out after it began, so it may yet take effect."""
+
+    template = "{operation} failed on {host}: no answer within {seconds} s; it may still be carried out"
 
 
 class HypervisorUnavailable(HypervisorError):

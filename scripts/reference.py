@@ -25,6 +25,7 @@ from jetbridge.extra_specs.key import Effect, Key
 from jetbridge.extra_specs.table import KEYS
 from jetbridge.policy.rules import RULES, WITH_KEYSTONE
 from jetbridge.sentences import Sentence
+from jetbridge.sentences.prose import with_fix
 from jetbridge.sentences.sentence import WORDS
 from jetbridge.sentences.wording import REMEDIES
 from scripts import console_types
@@ -69,13 +70,18 @@ def options() -> Iterator[str]:
         yield table(("Option", "Default", "Side", "Meaning"), rows)
 
 
+def _template(kind: type[errors.JetbridgeError]) -> str:
+    has_own_fix = kind.fix_template != errors.JetbridgeError.fix_template
+    return with_fix(kind.template, kind.fix_template if has_own_fix else "")
+
+
 def error_codes() -> Iterator[str]:
     yield "# Errors"
     yield "Codes are stable. Errors in background work appear in the server's fault, its actions and the log."
     kinds = {
         kind for kind in vars(errors).values() if isinstance(kind, type) and issubclass(kind, errors.JetbridgeError)
     }
-    rows = sorted((f"`{kind.__name__}`", kind.http_status, kind.template) for kind in kinds)
+    rows = sorted((f"`{kind.__name__}`", kind.http_status, _template(kind)) for kind in kinds)
     yield table(("Code", "HTTP", "Message"), rows)
     yield from sentences()
 

@@ -494,14 +494,15 @@ def _start(host: AgentHost, context: RequestContext, claim: Claim, tries: int, x
             if not has_folder:  # the hypervisor's error would only name a file
                 ownership.require_folder(host, server)
             drivers = drivers_with(HasPowerHooks, host.drivers_of(claim))
-            explanations = [text for driver in drivers for text in driver.explain(context, claim, error.message)]
-            if explanations := rom_files.explain(error.message) or explanations:
+            said = str(error.facts.get("reason", ""))  # the hypervisor's own words
+            explanations = [text for driver in drivers for text in driver.explain(context, claim, said)]
+            if explanations := rom_files.explain(said) or explanations:
                 # Put the actionable explanation first, because a fault's message is truncated.
-                reason = f"{'; '.join(explanations)}. {error.facts.get('reason', error.message)}"
+                reason = f"{'; '.join(explanations)}. {said}"
                 raise HypervisorError(operation="start_domain", host=host.name, reason=reason) from error
             # A device that its previous guest has not released yet is not a bad card.
-            names_own_device = attempt == 1 and any(key in error.message for key in host.functions_of(claim))
-            if (attempt >= tries and not names_own_device) or not is_group_busy(error.message):
+            names_own_device = attempt == 1 and any(key in said for key in host.functions_of(claim))
+            if (attempt >= tries and not names_own_device) or not is_group_busy(said):
                 raise
             logger.warning(
                 "Server %s could not be started on host %s, and is tried again: %s",

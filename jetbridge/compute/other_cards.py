@@ -19,10 +19,9 @@ from jetbridge.compute.devices.base import Card, HostTransaction, WithholdsUsedD
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions
 from jetbridge.db.connection import Connection
-from jetbridge.errors import HypervisorError, HypervisorUnavailable, JetbridgeError, Promised
+from jetbridge.errors import CallStillRunning, HypervisorError, HypervisorUnavailable, JetbridgeError, Promised
 from jetbridge.jsonform import from_json, to_json
 from jetbridge.model.claim import Claim
-from jetbridge.model.timeouts import STILL_RUNNING
 from jetbridge.model.workflow import storing
 from jetbridge.pci.start_failures import MAX_ERROR_LENGTH, MAX_EXCHANGES, FailedStart, cards_to_avoid
 from jetbridge.steps.runner import StepRun
@@ -68,7 +67,7 @@ def repeat(host: AgentHost, run: StepRun, attempt: Attempt) -> Claim:
 
 
 def _may_have_started(host: AgentHost, claim: Claim, error: JetbridgeError) -> bool:
-    if isinstance(error, HypervisorUnavailable) or STILL_RUNNING in error.message:
+    if isinstance(error, HypervisorUnavailable | CallStillRunning):
         return True
     try:
         info = host.connection.domain_by_uuid(claim.server.uuid)

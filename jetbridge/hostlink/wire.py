@@ -94,9 +94,14 @@ class Envelope(BaseModel):
     locks: tuple[str, ...] = ()
 
 
+_OLD_STILL_RUNNING = "it may still be carried out"  # all that an agent without the class CallStillRunning says
+
+
 class _Error(BaseModel):
     code: str
     message: str
+    cause: str = ""  # only beside a fix
+    fix: str = ""
     facts: dict[str, str | int | list[str] | None] = {}  # the values in the error's message template
 
 
@@ -106,7 +111,8 @@ def encode_error(error: Exception) -> bytes:
     facts = {
         key: value if isinstance(value, int | None) else _printable(str(value)) for key, value in error.facts.items()
     }
-    return json.dumps({"code": error.code, "message": _printable(error.message), "facts": facts}).encode()
+    parts = {"cause": _printable(error.cause), "fix": _printable(error.fix)} if error.fix else {}
+    return json.dumps({"code": error.code, "message": _printable(error.message), "facts": facts, **parts}).encode()
 
 
 def decode_error(body: bytes) -> JetbridgeError:
@@ -118,7 +124,9 @@ def decode_error(body: bytes) -> JetbridgeError:
     error_class = (
         named_class if isinstance(named_class, type) and issubclass(named_class, JetbridgeError) else HypervisorError
     )
-    error = error_class(_printable(sent.message))
+    if error_class is HypervisorError and _OLD_STILL_RUNNING in sent.message:
+        error_class = errors.CallStillRunning
+    error = error_class(_printable(sent.cause or sent.message), fix=_printable(sent.fix))
     error.facts = {name: _printable(value) if isinstance(value, str) else value for name, value in sent.facts.items()}
     return error
 

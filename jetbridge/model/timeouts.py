@@ -8,9 +8,6 @@ from __future__ import annotations
 SECONDS_PER_GIB = 4.0
 DESTROY_SECONDS = 120.0
 
-STILL_RUNNING = "it may still be carried out"
-"""Ends the error of a libvirt call that has timed out."""
-
 
 def pinning_seconds(memory_mb: int) -> float:
     """Return the time to allow for pinning or unpinning this much memory, on top of a call's usual timeout."""

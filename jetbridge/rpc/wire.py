@@ -52,6 +52,8 @@ def encode_reply(payload: Mapping[str, Any]) -> dict[str, Any]:
 
 def encode_error(error: JetbridgeError) -> dict[str, Any]:
     encoded: dict[str, Any] = {"code": error.code, "message": error.message, "facts": _plain_facts(error.facts)}
+    if error.fix:
+        encoded |= {"cause": error.cause, "fix": error.fix}
     if error.sentence is not None:
         encoded["sentence"] = {"code": error.sentence.code, "fields": dict(error.sentence.fields)}
     return {"error": encoded}
@@ -69,7 +71,7 @@ def decode_reply(reply: Any) -> dict[str, Any]:
 def decode_error(encoded: Mapping[str, Any]) -> JetbridgeError:
     """Rebuild an error. A code that this version does not know becomes a plain ``JetbridgeError``."""
     error_class = _error_classes().get(str(encoded["code"]), JetbridgeError)
-    error = error_class(str(encoded["message"]))
+    error = error_class(str(encoded.get("cause", encoded["message"])), fix=str(encoded.get("fix", "")))
     error.facts = dict(encoded["facts"])
     if sentence := encoded.get("sentence"):
         error.sentence = Sentence(sentence["code"], sentence["fields"])

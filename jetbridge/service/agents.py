@@ -338,7 +338,7 @@ def naming_host(host: str) -> Iterator[None]:
     try:
         yield
     except JetbridgeError as error:
-        raise type(error)(f"Host {host}: {error.message}") from error
+        raise error.reworded(f"Host {host}: {error.cause}") from error
 
 
 def local_agent(resources: AgentResources, settings: Settings, state_dir: Path) -> ComputeAgent:

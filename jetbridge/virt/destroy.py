@@ -5,8 +5,8 @@ from __future__ import annotations
 import threading
 import time
 
-from jetbridge.errors import HypervisorError
-from jetbridge.model.timeouts import DESTROY_SECONDS, STILL_RUNNING, pinning_seconds
+from jetbridge.errors import CallStillRunning, HypervisorError
+from jetbridge.model.timeouts import DESTROY_SECONDS, pinning_seconds
 from jetbridge.virt.connection import HypervisorConnection
 from jetbridge.virt.guest.definition import memory_of
 
@@ -24,7 +24,7 @@ def destroy(connection: HypervisorConnection, name: str, stopping: threading.Eve
         try:
             connection.destroy_domain(name)
         except HypervisorError as error:
-            if not _is_still_exiting(error.message):
+            if not _is_still_exiting(error):
                 raise
             seconds = DESTROY_SECONDS + pinning_seconds(memory_of(connection.domain_xml(name)).size_mb)
             if time.monotonic() - began > seconds or stopping.wait(RETRY_SECONDS):
@@ -33,5 +33,6 @@ def destroy(connection: HypervisorConnection, name: str, stopping: threading.Eve
             return
 
 
-def _is_still_exiting(error: str) -> bool:
-    return ("Failed to terminate process" in error and "with SIGKILL" in error) or STILL_RUNNING in error
+def _is_still_exiting(error: HypervisorError) -> bool:
+    has_libvirt_given_up = "Failed to terminate process" in error.cause and "with SIGKILL" in error.cause
+    return has_libvirt_given_up or isinstance(error, CallStillRunning)

@@ -42,7 +42,7 @@
   memory_mb: 4096
   flavor: {"hw:numa_nodes": "2"}
   image: {hw_numa_nodes: "4"}
-  error: [ImageNumaForbidden, "Image property hw_numa_nodes='4' may not override the flavor's hw:numa_nodes='2': remove the property from the image, or use a flavor with the same value"]
+  error: [ImageNumaForbidden, "Image property hw_numa_nodes='4' may not override the flavor's hw:numa_nodes='2'. Remove the property from the image, or use a flavor with the same value"]
 
 - name: CPUs and memory by node
   vcpus: 4
@@ -81,14 +81,14 @@
   memory_mb: 512
   flavor: {"hw:cpu_policy": shared}
   image: {hw_cpu_policy: dedicated}
-  error: [ImageNumaForbidden, "Image property hw_cpu_policy='dedicated' may not override the flavor's hw:cpu_policy='shared': use a flavor that doesn't fix the CPU policy, or one that pins"]
+  error: [ImageNumaForbidden, "Image property hw_cpu_policy='dedicated' may not override the flavor's hw:cpu_policy='shared'. Use a flavor that doesn't fix the CPU policy, or one that pins"]
 
 - name: an image may not pin all CPUs of a mixed flavor
   vcpus: 4
   memory_mb: 512
   flavor: {"hw:cpu_policy": mixed, "hw:cpu_dedicated_mask": "0"}
   image: {hw_cpu_policy: dedicated}
-  error: [ImageNumaForbidden, "Image property hw_cpu_policy='dedicated' may not override the flavor's hw:cpu_policy='mixed': use a flavor with hw:cpu_policy=dedicated"]
+  error: [ImageNumaForbidden, "Image property hw_cpu_policy='dedicated' may not override the flavor's hw:cpu_policy='mixed'. Use a flavor with hw:cpu_policy=dedicated"]
 
 - name: mixed
   vcpus: 4
@@ -156,7 +156,7 @@
   memory_mb: 512
   flavor: {"hw:cpu_policy": dedicated, "hw:cpu_thread_policy": isolate}
   image: {hw_cpu_thread_policy: require}
-  error: [ImageNumaForbidden, "Image property hw_cpu_thread_policy='require' may not override the flavor's hw:cpu_thread_policy='isolate': remove the property from the image, or use a flavor with the same value"]
+  error: [ImageNumaForbidden, "Image property hw_cpu_thread_policy='require' may not override the flavor's hw:cpu_thread_policy='isolate'. Remove the property from the image, or use a flavor with the same value"]
 
 - name: unknown thread policy
   vcpus: 2
@@ -217,14 +217,14 @@
   vcpus: 1
   memory_mb: 512
   image: {hw_mem_page_size: large}
-  error: [ImageNumaForbidden, "Image property hw_mem_page_size='large' may not override the flavor's hw:mem_page_size='not set': an image may choose a page size only when the flavor has hw:mem_page_size=large or any"]
+  error: [ImageNumaForbidden, "Image property hw_mem_page_size='large' may not override the flavor's hw:mem_page_size='not set'. An image may choose a page size only when the flavor has hw:mem_page_size=large or any"]
 
 - name: the image may not choose another size
   vcpus: 1
   memory_mb: 512
   flavor: {"hw:mem_page_size": small}
   image: {hw_mem_page_size: large}
-  error: [ImageNumaForbidden, "Image property hw_mem_page_size='large' may not override the flavor's hw:mem_page_size='small': an image may choose a page size only when the flavor has hw:mem_page_size=large or any"]
+  error: [ImageNumaForbidden, "Image property hw_mem_page_size='large' may not override the flavor's hw:mem_page_size='small'. An image may choose a page size only when the flavor has hw:mem_page_size=large or any"]
 
 - name: an invalid page size
   vcpus: 1
@@ -339,7 +339,7 @@
   memory_mb: 512
   flavor: {"hw:cpu_policy": shared}
   image: {hw_cpu_policy: mixed}
-  error: [ImageNumaForbidden, "Image property hw_cpu_policy='mixed' may not override the flavor's hw:cpu_policy='shared': use a flavor that doesn't fix the CPU policy, or one that pins"]
+  error: [ImageNumaForbidden, "Image property hw_cpu_policy='mixed' may not override the flavor's hw:cpu_policy='shared'. Use a flavor that doesn't fix the CPU policy, or one that pins"]
 
 - name: the flavor's mixed is stronger than the image's shared
   vcpus: 2
@@ -394,7 +394,7 @@
   memory_mb: 512
   flavor: {"hw:cpu_policy": dedicated, "hw:emulator_threads_policy": share}
   image: {hw_emulator_threads_policy: isolate}
-  error: [ImageNumaForbidden, "Image property hw_emulator_threads_policy='isolate' may not override the flavor's hw:emulator_threads_policy='share': remove the property from the image, or use a flavor with the same value"]
+  error: [ImageNumaForbidden, "Image property hw_emulator_threads_policy='isolate' may not override the flavor's hw:emulator_threads_policy='share'. Remove the property from the image, or use a flavor with the same value"]
 
 - name: unknown emulator policy
   vcpus: 2
@@ -524,7 +524,7 @@
   memory_mb: 512
   flavor: {"hw:numa_nodes": "1", "hw:numa_cpus.0": "0-1"}
   image: {hw_numa_cpus.0: "0,1"}
-  error: [ImageNumaForbidden, "Image property hw_numa_cpus.0='0,1' may not override the flavor's hw:numa_cpus.0='0-1': remove the property from the image, or use a flavor with the same value"]
+  error: [ImageNumaForbidden, "Image property hw_numa_cpus.0='0,1' may not override the flavor's hw:numa_cpus.0='0-1'. Remove the property from the image, or use a flavor with the same value"]
 
 - name: a node with a name
   vcpus: 2

@@ -64,8 +64,8 @@ def active_image(call: Call, image_id: str, field: str) -> Image:
     except NotFound:
         embedded = call.context.token and not call.services.glance
         note = " Glance is not used, because the service has no [glance] section." if embedded else ""
-        cause = f"Image {image_id} could not be found"
-        raise Invalid(f"{cause}: give the id of an image as {field}.{note}", cause=f"{cause}.") from None
+        fix = f"give the id of an image as {field}.{note}"
+        raise Invalid(f"Image {image_id} could not be found", fix=fix) from None
     if image.status is not ImageStatus.ACTIVE:
         raise Invalid(f"Image {image_id} is not active: its status is {image.status}. Upload its data first.")
     if image.disk_format not in (*DISK_FORMATS, *CONVERTED_FORMATS):

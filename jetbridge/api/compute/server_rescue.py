@@ -36,6 +36,7 @@ from jetbridge.model.rescue import RescueRequest
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.space import GIB
 from jetbridge.model.workflow import storing
+from jetbridge.sentences.prose import closed
 from jetbridge.steps import admission, turns, workflows
 
 SPARE_GB = 2
@@ -140,7 +141,7 @@ def _image(call: Call, server: Server, image_id: str | None) -> Image:
             return boot_image(call, own, server.flavor)
         reason = "It was not made from an image."
     except (Invalid, NotFound) as error:
-        reason = error.facts.get("cause") or f"{error.message.rstrip('.')}."
+        reason = closed(error.cause)
     raise Invalid(
         f"Instance {server.uuid} cannot be rescued from its own image. {reason} Name an image or ISO with --image"
         " (rescue_image_ref)."

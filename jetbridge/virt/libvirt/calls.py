@@ -8,8 +8,7 @@ from collections.abc import Callable
 from concurrent.futures import Future
 from typing import Any, TypeVar
 
-from jetbridge.errors import HypervisorError
-from jetbridge.model.timeouts import STILL_RUNNING
+from jetbridge.errors import CallStillRunning, HypervisorError
 
 T = TypeVar("T")
 
@@ -29,7 +28,7 @@ class CallPool:
         """Run ``function`` in a pool thread, and return its result or raise its error.
 
         Raises ``HypervisorError`` naming ``operation`` after ``seconds``. A call that has not started by then is
-        cancelled. One that has may still take effect.
+        cancelled. One that has may still take effect, and raises ``CallStillRunning``.
         """
         future: Future[T] = Future()
         self._queue.put((future, function))
@@ -39,10 +38,9 @@ class CallPool:
         except TimeoutError:
             if future.done() and not future.cancelled():
                 return future.result()  # it just finished, or the call itself raised TimeoutError
-            begun = not future.cancel()
-            reason = f"no answer within {seconds:g} s" + (
-                f"; {STILL_RUNNING}" if begun else f": {self._limit} earlier calls are still waiting"
-            )
+            if not future.cancel():
+                raise CallStillRunning(operation=operation, host=self._host, seconds=f"{seconds:g}") from None
+            reason = f"no answer within {seconds:g} s: {self._limit} earlier calls are still waiting"
             raise HypervisorError(operation=operation, host=self._host, reason=reason) from None
 
     def close(self) -> None:

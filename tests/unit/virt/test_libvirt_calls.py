@@ -6,7 +6,7 @@ import threading
 
 import pytest
 
-from jetbridge.errors import HypervisorError
+from jetbridge.errors import CallStillRunning, HypervisorError
 from jetbridge.virt.libvirt.calls import CallPool
 
 
@@ -32,7 +32,7 @@ def _raise_timeout() -> None:
 def test_a_call_that_times_out_is_named_in_the_error(gate: threading.Event) -> None:
     pool = CallPool("h1", 2)
     with pytest.raises(
-        HypervisorError, match=r"start_domain instance-1 failed on h1: no answer within 0\.05 s; it may"
+        CallStillRunning, match=r"start_domain instance-1 failed on h1: no answer within 0\.05 s; it may"
     ):
         pool.run("start_domain instance-1", gate.wait, 0.05)
     assert pool.run("ask", lambda: "still serving", 5) == "still serving"

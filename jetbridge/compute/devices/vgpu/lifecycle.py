@@ -105,7 +105,7 @@ def create_missing(host: AgentHost, context: RequestContext | None, claim: Claim
             except HypervisorError as error:
                 if (cause := _explain_failure(read_vgpus(host, context, claim.server.uuid), vgpu)) is None:
                     raise
-                raise HypervisorError(f"{cause} {error.message}", **error.facts) from error
+                raise error.reworded(f"{cause} {error.cause}") from error
         _set_state(host, owned, State.READY, before=USABLE_STATES)
     return owned
 
