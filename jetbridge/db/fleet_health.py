@@ -10,8 +10,19 @@ import sqlalchemy as sa
 
 from jetbridge.db.connection import Connection
 from jetbridge.db.services import COMPUTE, alive_since
-from jetbridge.db.tables import compute_nodes, instances, pci_devices, provider_reports, services
+from jetbridge.db.tables import (
+    builds,
+    claims,
+    compute_nodes,
+    instances,
+    pci_devices,
+    provider_reports,
+    services,
+    volumes,
+)
 from jetbridge.db.tables.servers import NOT_DELETED
+from jetbridge.model.operation import UNFINISHED
+from jetbridge.model.volume import VolumeStatus
 
 NAMED_HOSTS = 20
 """How many of the hosts that are down are listed."""
@@ -75,6 +86,16 @@ def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
 def down_hosts(conn: Connection, heartbeat_cutoff: datetime, limit: int | None = None) -> list[str]:
     query = sa.select(_n.host).where(_n.deleted == 0, ~_is_up(heartbeat_cutoff))
     return list(conn.scalars(query.order_by(_n.host).limit(limit)))
+
+
+def failed_drains(conn: Connection) -> set[str]:
+    """Return the hosts that a drain should have emptied, and that still have a server or a volume."""
+    has_server = sa.exists().where(claims.c.compute_node_id == _n.id, claims.c.kept_until.is_(None))
+    has_volume = sa.exists().where(volumes.c.host == _n.host, volumes.c.status != VolumeStatus.DELETING.value)
+    is_draining = sa.exists().where(builds.c.instance_uuid == _n.uuid, builds.c.state.in_(UNFINISHED))
+    drained = sa.select(_s.host).where(_s.should_be_empty, _s.deleted == 0)
+    query = sa.select(_n.host).where(_n.deleted == 0, _n.host.in_(drained), ~is_draining, has_server | has_volume)
+    return set(conn.scalars(query))
 
 
 def all_up(conn: Connection, now: datetime, down_seconds: float) -> bool:

@@ -249,7 +249,15 @@ def set_disabled(
         .where(_t.id == service.id)
         .values(disabled=disabled, disabled_reason=reason if disabled else None, updated_at=now or utcnow())
     )
+    if not disabled:
+        conn.execute(services.update().where(_t.id == service.id).values(should_be_empty=False))
     return get(conn, service.id)
+
+
+def set_should_be_empty(conn: Connection, host: str, value: bool) -> None:
+    """Record that a drain of the host has begun, or was cancelled."""
+    is_agent = _t.host == host, _t.binary == COMPUTE, _t.deleted == 0
+    conn.execute(services.update().where(*is_agent).values(should_be_empty=value))
 
 
 def set_forced_down(conn: Connection, key: str | int, forced_down: bool, *, now: datetime | None = None) -> Service:

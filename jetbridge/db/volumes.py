@@ -90,6 +90,11 @@ def delete(conn: Connection, volume_id: str) -> None:
     conn.execute(volumes.delete().where(_t.id == volume_id))
 
 
+def counts_by_host(conn: Connection) -> dict[str, int]:
+    """Count the volumes and snapshots of each host that has any."""
+    return dict(conn.execute(sa.select(_t.host, sa.func.count()).where(_t.host.is_not(None)).group_by(_t.host)).all())
+
+
 def folder_ids(conn: Connection, host: str) -> set[str]:
     """Return the volume folders in which the host has files."""
     return set(conn.scalars(sa.select(_t.folder_id).where(_t.host == host, _t.folder_id.is_not(None)).distinct()))

@@ -33,6 +33,10 @@ class HostFacts(TypedDict):
     disk_gb_used: int
     space: SpaceView | None
     servers: int
+    volumes: int
+    """Its local volumes and their snapshots."""
+    drain_failed: bool
+    """A drain has ended, and the host is neither empty nor enabled again."""
 
 
 class HostView(HostFacts):

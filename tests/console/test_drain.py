@@ -5,6 +5,8 @@ from playwright.sync_api import expect
 from tests.console.steps import confirm, link, serious_violations, visit
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.drains import held_drain
+from tests.system.moves import Guest, delete_all
+from tests.system.volumes import Volume
 
 
 def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):
@@ -44,8 +46,24 @@ def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):
 
         link(page, "old").click()
         expect(page.locator(".heading .badge")).to_have_text("Disabled")
+        expect(page.locator(".notice")).to_contain_text("Its drain has failed")
         confirm(page, "Enable")
         expect(page.locator(".heading .badge")).to_have_text("Up")
+        page.goto("about:blank")
+
+
+def test_a_host_with_only_a_volume_shows_it_and_is_drained(page, tmp_path):
+    with running(tmp_path, fleet(host("h1", []), host("h2", []))) as cloud:
+        volume = Volume.attached_with_marker(Guest.boot(cloud, {}))
+        delete_all(cloud)
+        visit(page, cloud, "fleet")
+        expect(page.locator("td[data-label=Servers]")).to_have_text(["01 volume", "0"])
+        visit(page, cloud, "hosts/h1")
+        expect(page.locator(".stats")).to_contain_text("Volumes1")
+        link(page, "Drain").click()
+        confirm(page, "Drain")
+        expect(page.locator("main [role=status] .badge")).to_have_text(["Moved"])
+        assert volume.host == "h2"
         page.goto("about:blank")
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 from concurrent.futures import ThreadPoolExecutor
 
@@ -305,6 +306,29 @@ def test_a_drain_moves_every_volume_and_snapshot_so_that_the_host_can_be_removed
         assert cloud.client.delete(f"/os-services/{service}").status_code == 204
     assert cloud.sql("SELECT host FROM compute_nodes WHERE deleted = 0") == [("h2",)]
     assert (shelved.do("unshelve"), volumes[2].read_in(shelved)) == ("ACTIVE", volumes[2].id)
+
+
+def test_hosts_shows_volumes_and_a_failed_drain_until_the_host_is_enabled_or_empty(launch, capsys):
+    cloud = launch(hosts(h2={"fail": {"fetch_volume": FAILING}}))
+    volume = Volume.attached_with_marker(Guest.boot(cloud, {}))
+    delete_all(cloud)
+
+    def row():
+        capsys.readouterr()
+        assert run(["hosts", "--url", cloud.url]) == 0
+        header, h1, _ = (re.split(r"  +", line) for line in capsys.readouterr().out.splitlines())
+        return [h1[header.index(column)] for column in ("SERVERS", "VOLUMES", "NOTE")]
+
+    drain = ["hosts", "drain", "h1", "--yes", "--url", cloud.url]
+    assert row() == ["0", "1", "-"]
+    assert (run(drain), row()) == (1, ["0", "1", "its drain has failed"])
+    [(service,)] = cloud.sql("SELECT uuid FROM services WHERE host = 'h1'")
+    for status in ("enabled", "disabled"):
+        cloud.client.put(f"/os-services/{service}", json={"status": status}).raise_for_status()
+        assert row() == ["0", "1", "-"]
+    assert (run(drain), row()) == (1, ["0", "1", "its drain has failed"])
+    BlockStorage(cloud).delete(volume.id)
+    assert row() == ["0", "0", "drained"]
 
 
 @pytest.mark.slow

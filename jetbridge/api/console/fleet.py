@@ -14,14 +14,11 @@ from jetbridge.db import (
     compute_nodes,
     device_health,
     holdings,
-    host_space,
     inventory,
     kinds,
     pci_devices,
-    providers,
     servers,
 )
-from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.inventory import HostInventory
@@ -95,16 +92,8 @@ def _matches(host: HostInventory, text: str, model: str, state: str) -> bool:
 
 
 def _host_facts(conn: Connection, hosts: Sequence[HostInventory]) -> list[HostFacts]:
-    ids = [host.id for host in hosts]
-    nodes = {node.id: node for node in compute_nodes.listing(conn, ids)}
-    usage, errors = compute_nodes.usage(conn, ids), providers.errors(conn)
-    agents = service_rows.computes(conn, [host.name for host in hosts])
-    free = host_space.by_host(conn, hosts[0].name if len(hosts) == 1 else None)
-    views = []
-    for host in hosts:
-        used = usage.get(host.id, compute_nodes.Usage())
-        views.append(host_facts(nodes[host.id], used, agents.get(host.name), errors.get(host.id), free.get(host.name)))
-    return views
+    nodes = {node.id: node for node in compute_nodes.listing(conn, [host.id for host in hosts])}
+    return host_facts(conn, [nodes[host.id] for host in hosts])
 
 
 def host_details(services: ApiServices, name: str) -> HostDetails:
@@ -112,7 +101,7 @@ def host_details(services: ApiServices, name: str) -> HostDetails:
     with services.database.read() as conn:
         node = compute_nodes.of_host(conn, name)
         (host,) = inventory.by_host(conn, utcnow(), services.settings.service_down_time, node.id)
-        (facts,) = _host_facts(conn, [host])
+        (facts,) = host_facts(conn, [node])
         functions = {each.device.address: each for each in pci_devices.listing(conn, host=name)}
         last_cleanings = cleanings.last(conn, {node.id})
         problems = device_health.problems(conn, node.id)

@@ -105,6 +105,7 @@ def start(host: str, body: NewDrain, call: ComputeCall) -> StartedDrain:
             raise Conflict(f"Host {host} is already being drained. Wait for that drain, or cancel it.")
         agent = service_rows.find(conn, host, service_rows.COMPUTE)
         service_rows.set_disabled(conn, agent.id, True, body.reason or agent.disabled_reason or "drained")
+        service_rows.set_should_be_empty(conn, host, True)
         return workflows.begin_drain(conn, call.context, node, moves)
 
     started = call.services.database.write(write)
@@ -122,6 +123,7 @@ def cancel(host: str, call: ComputeCall) -> LatestDrain:
         drain = latest and operations.lock(conn, latest.id)
         if drain is None or drain.state not in UNFINISHED:
             return None
+        service_rows.set_should_be_empty(conn, host, False)
         return operations.save(conn, drain.updated(storing(cancelled=True)))
 
     if cancelled := call.services.database.write(write):

@@ -18,11 +18,9 @@ from jetbridge.db import (
     cleanings,
     compute_nodes,
     host_credentials,
-    host_space,
     inventory,
     pci_devices,
     pools,
-    providers,
 )
 from jetbridge.db import services as service_rows
 from jetbridge.db.clock import utcnow
@@ -59,17 +57,15 @@ def hosts(services: ServicesOf, context: ContextOf) -> HostList:
     with services.database.read() as conn:
         others = {each.id: inventory.other_devices([each]) for each in inventory.by_host(conn, now, down_time)}
         nodes = _by_name(compute_nodes.listing(conn))
-        usage = compute_nodes.usage(conn)
+        facts = host_facts(conn, nodes)
         agents = service_rows.computes(conn)
         devices = _count_by_host(pci_devices.listing(conn))
-        errors = providers.errors(conn)
-        free = host_space.by_host(conn)
         link_problems = host_credentials.problems(conn)
     views: list[HostView] = []
-    for node in nodes:
-        agent, used = agents.get(node.host), usage.get(node.id, compute_nodes.Usage())
+    for node, of_node in zip(nodes, facts, strict=True):
+        agent = agents.get(node.host)
         view: HostView = {
-            **host_facts(node, used, agent, errors.get(node.id), free.get(node.host)),
+            **of_node,
             "state": "up" if agent is not None and agent.is_alive(now, down_time) else "down",
             "link_problem": link_problems.get(node.host),
             "devices": dict(devices.get(node.host, {})),

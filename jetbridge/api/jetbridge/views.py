@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.jetbridge import space
+from jetbridge.db import compute_nodes, fleet_health, host_space, providers, services, volumes
 from jetbridge.db.cleanings import Cleaning
 from jetbridge.db.compute_nodes import ComputeNode, Usage
+from jetbridge.db.connection import Connection
 from jetbridge.db.pci_devices import ListedDevice
-from jetbridge.db.services import Service
 from jetbridge.formats.pci_ids import product_name
-from jetbridge.model.space import Space
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.used import MARK, RESERVED, USED
@@ -91,28 +93,38 @@ def pool_view(host: str, pool: Pool) -> PoolView:
     }
 
 
-def host_facts(
-    node: ComputeNode, usage: Usage, service: Service | None, report_error: str | None, free: Space | None
-) -> HostFacts:
-    return {
-        "id": node.id,
-        "uuid": node.uuid,
-        "host": node.host,
-        "hypervisor_type": node.hypervisor_type,
-        "status": "disabled" if service is not None and service.disabled else "enabled",
-        "forced_down": service is not None and service.forced_down,
-        "disabled_reason": service.disabled_reason if service is not None else None,
-        "probe_error": node.probe_error,
-        "reported": node.reported,
-        "report_error": report_error,
-        "generation": node.generation,
-        "numa_cells": len(node.numa.cells) if node.numa is not None else 0,
-        "vcpus": node.vcpus,
-        "vcpus_used": usage.vcpus,
-        "memory_mb": node.memory_mb,
-        "memory_mb_used": usage.memory_mb,
-        "disk_gb": node.local_gb,
-        "disk_gb_used": usage.disk_gb,
-        "space": space.view(free) if free else None,
-        "servers": usage.servers,
-    }
+def host_facts(conn: Connection, nodes: Sequence[ComputeNode]) -> list[HostFacts]:
+    """Return the facts of these hosts. Each query covers all of them."""
+    usages, errors = compute_nodes.usage(conn, [node.id for node in nodes]), providers.errors(conn)
+    agents = services.computes(conn, {node.host for node in nodes})
+    spaces = host_space.by_host(conn, nodes[0].host if len(nodes) == 1 else None)
+    volume_counts, failed_drains = volumes.counts_by_host(conn), fleet_health.failed_drains(conn)
+
+    def facts(node: ComputeNode) -> HostFacts:
+        usage, service, free = usages.get(node.id, Usage()), agents.get(node.host), spaces.get(node.host)
+        return {
+            "id": node.id,
+            "uuid": node.uuid,
+            "host": node.host,
+            "hypervisor_type": node.hypervisor_type,
+            "status": "disabled" if service is not None and service.disabled else "enabled",
+            "forced_down": service is not None and service.forced_down,
+            "disabled_reason": service.disabled_reason if service is not None else None,
+            "probe_error": node.probe_error,
+            "reported": node.reported,
+            "report_error": errors.get(node.id),
+            "generation": node.generation,
+            "numa_cells": len(node.numa.cells) if node.numa is not None else 0,
+            "vcpus": node.vcpus,
+            "vcpus_used": usage.vcpus,
+            "memory_mb": node.memory_mb,
+            "memory_mb_used": usage.memory_mb,
+            "disk_gb": node.local_gb,
+            "disk_gb_used": usage.disk_gb,
+            "space": space.view(free) if free else None,
+            "servers": usage.servers,
+            "volumes": volume_counts.get(node.host, 0),
+            "drain_failed": node.host in failed_drains,
+        }
+
+    return [facts(node) for node in nodes]

@@ -100,13 +100,26 @@ def hosts(service: Service, context: typer.Context, as_json: Json = False) -> No
     if as_json:
         print_json(found)
         return
-    columns = ("HOST", "STATE", "STATUS", "SERVERS", "VCPUS", "MEMORY MIB", "DISK GIB", "FREE", "DEVICES", "NOTE")
+    columns = (
+        "HOST",
+        "STATE",
+        "STATUS",
+        "SERVERS",
+        "VOLUMES",
+        "VCPUS",
+        "MEMORY MIB",
+        "DISK GIB",
+        "FREE",
+        "DEVICES",
+        "NOTE",
+    )
     rows = [
         (
             each["host"],
             each["state"],
             each["status"],
             each["servers"],
+            each["volumes"],
             f"{each['vcpus_used']}/{each['vcpus']}",
             f"{each['memory_mb_used']}/{each['memory_mb']}",
             f"{each['disk_gb_used']}/{each['disk_gb']}",
@@ -123,7 +136,8 @@ def _note(host: HostView) -> str:
     """Return the host's NOTE column: why its devices are unknown, or why it takes no servers."""
     forced = "forced down" if host["forced_down"] else None
     low_space = host["space"]["text"] if host["space"] and host["space"]["low"] else None
-    notes = (host["link_problem"], low_space, host["probe_error"], _report_note(host), forced, host["disabled_reason"])
+    why_disabled = "its drain has failed" if host["drain_failed"] else host["disabled_reason"]
+    notes = (host["link_problem"], low_space, host["probe_error"], _report_note(host), forced, why_disabled)
     return "; ".join(note for note in notes if note) or "-"
 
 

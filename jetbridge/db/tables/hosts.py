@@ -1,6 +1,6 @@
 """Tables for hosts, services, aggregates and the records of what Placement holds."""
 
-from sqlalchemy import BigInteger, Boolean, Column, Float, Index, Integer, Table, UniqueConstraint
+from sqlalchemy import BigInteger, Boolean, Column, Float, Index, Integer, Table, UniqueConstraint, false
 
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, moment, short_text
@@ -51,6 +51,7 @@ services = Table(
     Column("topic", short_text(64), nullable=False),
     Column("disabled", Boolean, nullable=False, default=False),
     Column("disabled_reason", short_text(255)),
+    Column("should_be_empty", Boolean, nullable=False, server_default=false()),  # from a drain until it is enabled
     Column("forced_down", Boolean, nullable=False, default=False),
     Column("last_seen_up", moment()),
     Column("absent_since", moment()),  # the last heartbeat of an earlier process, until its successor takes it

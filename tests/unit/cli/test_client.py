@@ -180,9 +180,10 @@ def test_completion_offers_every_status_and_condition() -> None:
 
 def test_device_counts_are_shown_in_lifecycle_order(capsys: pytest.CaptureFixture[str]) -> None:
     host = {
-        **dict.fromkeys(("host", "state", "status", "servers", "probe_error", "link_problem", "space")),
+        **dict.fromkeys(("host", "state", "status", "servers", "volumes", "probe_error", "link_problem", "space")),
         **dict.fromkeys(("vcpus_used", "vcpus", "memory_mb_used", "memory_mb", "disk_gb_used", "disk_gb"), 0),
         "forced_down": True,
+        "drain_failed": False,
         "disabled_reason": "fan",
         "reported": False,
         "report_error": "no answer",

@@ -817,6 +817,8 @@ type FleetHost = {
   disk_gb_used: number;
   space: SpaceView | null;
   servers: number;
+  volumes: number;
+  drain_failed: boolean;
   state: "up" | "down" | "disabled";
   devices: ModelCount[];
 };
@@ -1031,6 +1033,8 @@ type HostDetails = {
   disk_gb_used: number;
   space: SpaceView | null;
   servers: number;
+  volumes: number;
+  drain_failed: boolean;
   state: "up" | "down" | "disabled";
   devices: (HostPciDevice | HostOtherDevice)[];
   numa_nodes: HostNumaNode[];
@@ -1137,6 +1141,8 @@ type HostView = {
   disk_gb_used: number;
   space: SpaceView | null;
   servers: number;
+  volumes: number;
+  drain_failed: boolean;
   state: "up" | "down";
   link_problem: string | null;
   devices: Record<string, number>;

@@ -119,13 +119,14 @@ function hostTable({ hosts, matching, host_states }) {
       "span",
       "row",
       hostBadge(host),
-      (host.probe_error || host.report_error || host.space?.low) && badge("Needs attention", "warn"),
+      (host.probe_error || host.report_error || host.space?.low || host.drain_failed) &&
+        badge("Needs attention", "warn"),
     ),
     host.devices.length > 0 &&
       host.devices.map((each) => h("div", "host-devices", gauge(each), `${total(each)} × ${each.model}`)),
     [hint(`${host.vcpus_used} of ${host.vcpus}`), meter(host.vcpus_used, host.vcpus)],
     [hint(`${size(host.memory_mb_used)} of ${size(host.memory_mb)}`), meter(host.memory_mb_used, host.memory_mb)],
-    host.servers,
+    [host.servers, host.volumes > 0 && hint(counted(host.volumes, "volume"))],
   ]);
   const last = offset + hosts.length;
   return [

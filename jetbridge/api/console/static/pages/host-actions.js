@@ -15,7 +15,7 @@ async function setService(host, status, reason) {
 }
 
 /** @param {Host} host */
-export function hostActions({ host, state, servers }) {
+export function hostActions({ host, state, servers, volumes }) {
   if (state === "down" || !can("os_compute_api:os-services:update")) return null;
   const enable = state === "disabled";
   const label = enable ? "Enable" : "Disable";
@@ -31,5 +31,5 @@ export function hostActions({ host, state, servers }) {
     );
   }
   const drain = h("a", { class: "button", href: href(["hosts", host, "drain"]) }, "Drain");
-  return [button(label, ask), servers > 0 && can("jetbridge:hosts:drain") && drain];
+  return [button(label, ask), servers + volumes > 0 && can("jetbridge:hosts:drain") && drain];
 }

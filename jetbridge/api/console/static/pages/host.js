@@ -51,7 +51,9 @@ export default function hostPage({ params: [name], signal }) {
       notice(
         "warn",
         "The host takes no new servers",
-        host.disabled_reason,
+        host.drain_failed
+          ? ["Its drain has failed. ", link("See why", ["hosts", name, "drain"])]
+          : host.disabled_reason,
         "Select Enable to put it back into service.",
       ),
     host.space?.low &&
@@ -62,6 +64,7 @@ export default function hostPage({ params: [name], signal }) {
       "div",
       "stats",
       stat("Servers", host.servers, link("Show the servers", ["servers"], { host: name })),
+      host.volumes > 0 && stat("Volumes", host.volumes, "With their snapshots"),
       stat("vCPUs in use", host.vcpus_used, [`of ${host.vcpus}`, meter(host.vcpus_used, host.vcpus)]),
       stat("Memory in use", size(host.memory_mb_used), [
         `of ${size(host.memory_mb)}`,
