@@ -9,6 +9,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import tomllib
 from pathlib import Path
 
 from jetbridge.api.console import client_wheel
@@ -17,6 +18,7 @@ from jetbridge.client.extras import EXTRA
 WHEELS = Path(__file__).parents[1] / ".lab/client-wheels"
 """This machine's wheels, from which the tests install without a network."""
 WINDOWS_WHEELS = WHEELS.with_name("client-wheels-windows")
+LIBRARY = Path(__file__).parents[1] / "packaging/library"
 
 PLATFORMS = ("x86_64-apple-darwin", "aarch64-apple-darwin", "x86_64-pc-windows-msvc", "x86_64-manylinux_2_28")
 PYTHONS = ("3.11", "3.15")
@@ -28,6 +30,12 @@ def resolve(requirement: str, platform: str, python: str) -> list[str]:
     target = [f"--python-platform={platform}", f"--python-version={python}"]
     command = [sys.executable, "-m", "uv", "pip", "compile", *options, *target, "-"]
     return subprocess.check_output(command, input=requirement, text=True).splitlines()
+
+
+def library_requirements() -> list[str]:
+    """Return what pip needs to build and install the library."""
+    library = tomllib.loads((LIBRARY / "pyproject.toml").read_text())
+    return [*library["build-system"]["requires"], *library["project"]["dependencies"]]
 
 
 def download_for_windows(wheel: Path) -> None:
@@ -50,6 +58,7 @@ def main() -> None:
         shutil.rmtree(WHEELS, ignore_errors=True)
         options = ["--quiet", "--only-binary=:all:", f"--dest={WHEELS}"]
         subprocess.run([sys.executable, "-m", "pip", "download", *options, f"{wheel}[{EXTRA}]"], check=True)
+        subprocess.run([sys.executable, "-m", "pip", "download", *options, *library_requirements()], check=True)
         (WHEELS / wheel.name).unlink()  # the tests get it from the service
         download_for_windows(wheel)
 

@@ -1,18 +1,11 @@
 """The examples of the library's page."""
 
-import re
 import subprocess
 import sys
-from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).parents[3]
-PAGE = ROOT / "docs/how-to/core-library.md"
-
-
-def blocks(page, kind):
-    return re.findall(f"```{kind}\n(.*?)```", page.read_text(), re.DOTALL)
+from tests.unit.core.page import PAGE, ROOT, blocks
 
 
 def output_of(script):
