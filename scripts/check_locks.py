@@ -11,6 +11,7 @@ ROOT = Path(__file__).parents[1]
 PYTHONS = ("3.11", "3.12", "3.13", "3.14")
 LOCKS = {
     "requirements.lock": ("pyproject.toml", "--extra", "dev"),
+    "requirements-demo.lock": ("pyproject.toml", "--group", "build"),
     "tests/peer/requirements.lock": ("tests/peer/requirements.in",),
 }
 SOURCE_ONLY = ("ovs",)

@@ -25,49 +25,40 @@ from tests import outcomes
 ROOT = Path(__file__).parents[1]
 
 Lane = Sequence[str]
-"""Suites that run one after another. A suite is the arguments of one ``make``."""
+"""Suites that run one after another. A suite is a name in ``SUITES_FILE``, and its variables."""
 Phase = Sequence[Lane]
 """Lanes that run side by side."""
 
 CI: Sequence[Phase] = (
-    # Packages are installed before any lab starts, because the lab reads this machine's files.
     # The fresh root leaves one core free until its tests start.
-    (
-        ("test-fresh DEBIAN=13",),
-        (
-            "check-locks",
-            "setup-servers setup-lab setup-console setup-terraform",
-            "test-kill-short",
-            "test-clients-short",
-        ),
-    ),
-    (("test-slow-short",),),
+    (("fresh DEBIAN=13",), ("locks", "parts ALSO=terraform", "kill SHORT=1", "clients SHORT=1")),
+    (("slow SHORT=1",),),
     # Each of these keeps at most about one core busy.
-    (("lab-short",), ("test-guest-short",), ("test-console-short",)),
+    (("lab SHORT=1",), ("guest SHORT=1",), ("console SHORT=1",)),
 )
 
 RELEASE: Sequence[Phase] = (
     # The test suites here keep both cores busy.
     (
         (
-            "setup-servers setup-lab setup-console setup-terraform setup-clients setup-peer setup-openstack setup-windows",
-            *("check-locks", "test-fresh DEBIAN=12", "test-fresh DEBIAN=13", "test-slow", "test-kill"),
-            *("test-joined", "test-services", "mutants SEED=1"),
+            "parts ALSO=terraform+clients+peer+openstack+windows",
+            *("locks", "fresh DEBIAN=12", "fresh DEBIAN=13", "slow", "kill", "joined", "services", "mutants SEED=1"),
         ),
     ),
     # Each of the others keeps about one core busy.
     (
-        ("test-guest", "test-load", "test-clients", "test-console", "test-cyborg", "test-nova"),
+        ("guest", "load", "clients", "console", "cyborg", "nova"),
         (
-            *("test-long SEED=1 OPERATIONS=1000", "test-openstack", "test-tempest", "test-package"),
-            *("test-failover", "test-peer", "test-placement", "test-training", "test-driver", "test-small-client"),
+            *("long SEED=1 OPERATIONS=1000", "openstack", "tempest", "package"),
+            *("failover", "peer", "placement", "training", "driver", "small-client"),
         ),
     ),
-    (("test-stock DEBIAN=12",), ("test-stock DEBIAN=13",)),
+    (("stock DEBIAN=12",), ("stock DEBIAN=13",)),
     # The lab's machine has two CPUs. On one core, its service starves a Linux guest, which then misses its timeout.
     (("lab",),),
 )
 
+SUITES_FILE = "tests/suites.mk"
 PLANS = {"ci": CI, "release": RELEASE}
 SLOWEST_TESTS = 10
 SAVE_TIME_EVERY = 5
@@ -103,7 +94,7 @@ def table(suites: Sequence[str], results: dict[str, Result], started: Collection
 
 
 def describe_plans() -> str:
-    return "\n\n".join("\n  make ".join([f"{name} runs:", *suites_of(plan)]) for name, plan in PLANS.items())
+    return "\n\n".join("\n  make suite NAME=".join([f"{name} runs:", *suites_of(plan)]) for name, plan in PLANS.items())
 
 
 def commit_of(project: Path) -> str:
@@ -216,10 +207,10 @@ class Run:
             outcomes.VARIABLE: str(folder),
         }
         with self._lock:
-            print(f"== make {suite}: started, writing to {log}", flush=True)
+            print(f"== {suite}: started, writing to {log}", flush=True)
         with log.open("w") as output:
             make = subprocess.Popen(
-                ["make", *suite.split()],
+                ["make", "--file", SUITES_FILE, *suite.split()],
                 cwd=self._project,
                 env=environment,
                 stdin=subprocess.DEVNULL,
@@ -239,12 +230,12 @@ class Run:
         self._running.remove(make)
         with self._lock:
             if self.stopped_by and not result.passed:
-                print(f"== make {suite}: interrupted", flush=True)
+                print(f"== {suite}: interrupted", flush=True)
                 return
             self.results[suite] = result
             self._save()
             outcome = "passed" if result.passed else "FAILED"
-            print(f"== make {suite}: {outcome} in {result.seconds / 60:.1f} minutes")
+            print(f"== {suite}: {outcome} in {result.seconds / 60:.1f} minutes")
             print(log.read_text(errors="replace"), flush=True)
 
 
@@ -256,7 +247,7 @@ def main() -> int:
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     parser.add_argument("plan", choices=PLANS)
-    parser.add_argument("targets", nargs="*", default=[], help="run only the suites of these make targets")
+    parser.add_argument("targets", nargs="*", default=[], help="run only the suites with these names")
     parser.add_argument("--resume", action="store_true", help="skip the tests that have passed")
     arguments = parser.parse_intermixed_args()
     plan = PLANS[arguments.plan]

@@ -24,7 +24,7 @@ SERVER_VARIANTS = {*SERVERS, "separate", "rabbitmq"}
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "release: the fixed sample that make test-kill and make test-stock run")
+    config.addinivalue_line("markers", "release: the fixed sample of the suites kill and stock")
     share_compiled_sql()
     # A background job ignores these signals, and so would the programs that tests start. A handler is not inherited.
     for ignored in (signal.SIGINT, signal.SIGQUIT):
@@ -52,6 +52,11 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     )
     parser.addoption("--slow", action="store_true", help="run only the tests that --all adds")
     parser.addoption("--no-servers", action="store_true", help="leave out the tests on PostgreSQL, MariaDB or RabbitMQ")
+
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    if item.nodeid.startswith(("tests/unit/", "tests/contract/")):
+        item.add_marker("ci")
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:

@@ -14,6 +14,8 @@ from tests.system.cloud import fleet, gpu, host
 from tests.system.firmware import add_image
 from tests.system.moves import Guest
 
+pytestmark = pytest.mark.ci
+
 FLAVOR = "gpu.GPU"
 PHONE, DESKTOP = {"width": 360, "height": 800}, {"width": 1440, "height": 1000}
 both_widths = pytest.mark.parametrize("size", [PHONE, DESKTOP], ids=["phone", "desktop"])

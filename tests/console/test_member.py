@@ -32,6 +32,8 @@ from tests.system.cloud import fleet, gpu, host
 from tests.system.firmware import add_image
 from tests.system.moves import Guest
 
+pytestmark = pytest.mark.ci
+
 FLAVOR = "gpu.GPU"
 SCHEDULERS_TERMS = ("Filter", "Scheduling", "pci_passthrough", "jetbridge:", "alias", "claim", "0000:")
 

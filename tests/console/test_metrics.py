@@ -5,10 +5,13 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from jetbridge.compute.periodic_audit import record_audit
 from tests.system.cloud import fleet, gpu, host, running
+
+pytestmark = pytest.mark.ci
 
 RULES = Path(__file__).parents[2] / "packaging" / "prometheus" / "alerts.yml"
 

@@ -1,6 +1,7 @@
 """Sign-in, project isolation, markup in names, and requests from other sites."""
 
 import httpx
+import pytest
 from playwright.sync_api import expect
 
 from tests.console.conftest import PASSWORD
@@ -14,6 +15,8 @@ from tests.console.steps import (
     submit_password,
     visit,
 )
+
+pytestmark = pytest.mark.ci
 
 MARKUP = "<img src=x onerror=alert(1)>\"'&amp;"
 

@@ -1,6 +1,6 @@
 """Runs the released Cyborg's API and conductor in one process, with the fake driver's devices.
 
-Run it in an environment with openstack-cyborg (``make test-cyborg``): ``python child.py FOLDER DATABASE_URL
+Run it in an environment with openstack-cyborg (``make suite NAME=cyborg``): ``python child.py FOLDER DATABASE_URL
 COMPUTE_URL``.
 
 Cyborg has no mode without Keystone, so a small middleware sets keystonemiddleware's headers from ``X-Test-Project`` and

@@ -44,7 +44,7 @@ class Cyborg:
 
 @pytest.fixture(scope="session")
 def cyborg(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cyborg]:
-    assert PYTHON.exists(), "make test-cyborg prepares the environment of these tests"
+    assert PYTHON.exists(), "make suite NAME=cyborg prepares the environment of these tests"
     folder = tmp_path_factory.mktemp("cyborg")
     with closing(MariaDb()) as mariadb, open_cloud(tmp_path_factory.mktemp("compute")) as cloud:
         mariadb.admin("CREATE DATABASE cyborg CHARACTER SET utf8")  # older releases deadlock on SQLite

@@ -1,1 +1,1 @@
-"""Tests on a real libvirtd with real Linux guests: ``make test-guest``."""
+"""Tests on a real libvirtd with real Linux guests: ``make suite NAME=guest``."""

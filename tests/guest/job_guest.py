@@ -82,7 +82,7 @@ class Guest(PlainGuest):
     """It also has conda, and PyTorch in the environment ``ml``."""
 
     def __init__(self, folder):
-        assert (TORCH / "bin/torchrun").exists(), "run `make test-training`, which installs PyTorch"
+        assert (TORCH / "bin/torchrun").exists(), "run `make suite NAME=training`, which installs PyTorch"
         super().__init__(folder)
         (packages,) = TORCH.glob("lib/python*/site-packages")
         version = packages.parent.name.removeprefix("python")

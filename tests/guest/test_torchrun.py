@@ -29,7 +29,7 @@ def kill(process):
 
 @pytest.mark.parametrize("command", [COMMAND, STATIC], ids=["c10d", "static"])
 def test_two_servers_on_two_hosts_train_one_model(command, tmp_path):
-    assert (TORCH / "bin/torchrun").exists(), "run `make test-training`, which installs PyTorch"
+    assert (TORCH / "bin/torchrun").exists(), "run `make suite NAME=training`, which installs PyTorch"
     with named_site() as lab, ExitStack() as stack:
         guests = [lab.boot(name, "a", host) for name, host in zip(("node1", "node2"), lab.hosts, strict=True)]
         until(lambda: guests[1].sh("bash -c ': <>/dev/tcp/node1/1' 2>&1 | grep refused || true"), 120)

@@ -1,1 +1,1 @@
-"""Tests that kill the service at every point of every step: `make test-kill`."""
+"""Tests that kill the service at every point of every step: `make suite NAME=kill`."""

@@ -38,7 +38,6 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "short: also part of `make lab-short`")
     config.addinivalue_line("filterwarnings", "ignore::Warning:openstack")
     config.stash[_ROWS] = []
 

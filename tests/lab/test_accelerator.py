@@ -22,7 +22,7 @@ def deployables(cloud: Cloud) -> list[dict[str, Any]]:
     return found
 
 
-@pytest.mark.short
+@pytest.mark.ci
 def test_profile_to_nic(cloud: Cloud, boot: Callable[[str], Guest], scenario: Scenario) -> None:
     """device profile -> ARQ -> a device in the guest: DMA works, and a delete restores the host driver."""
     scenario.device = ACCELERATOR.name

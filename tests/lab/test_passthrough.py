@@ -33,7 +33,7 @@ def foreign_names(machine: Machine) -> Iterator[list[str]]:
     for_each("virsh undefine $name")
 
 
-@pytest.mark.short
+@pytest.mark.ci
 def test_alias_to_edu(cloud: Cloud, boot: Boot, scenario: Scenario, foreign_names: list[str]) -> None:
     """alias -> a device without a driver, beside a foreign instance-00000001: MMIO and DMA."""
     scenario.device = EDU.name

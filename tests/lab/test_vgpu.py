@@ -34,7 +34,7 @@ def defined_mdevs(machine: Machine) -> set[str]:
     return set(re.findall(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}", machine.run("mdevctl list -d")))
 
 
-@pytest.mark.short
+@pytest.mark.ci
 def test_a_vgpu_is_created_and_assigned(cloud: Cloud, boot: Boot, scenario: Scenario) -> None:
     """vGPU on a card: created, defined and assigned; the guest's loopback test passes"""
     scenario.device = VGPUS[0].name

@@ -1,1 +1,1 @@
-"""Long-running load, failover and randomised tests: `make test-long`."""
+"""Long-running load, failover and randomised tests: `make suite NAME=long`."""

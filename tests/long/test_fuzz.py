@@ -1,4 +1,4 @@
-"""Fuzzes the parsers with 100,000 inputs: `make test-long`. `--seed` repeats a run."""
+"""Fuzzes the parsers with 100,000 inputs: `make suite NAME=long`. `--seed` repeats a run."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Random requests generated from the OpenAPI document: `make test-long`. `--seed` repeats a run."""
+"""Random requests generated from the OpenAPI document: `make suite NAME=long`. `--seed` repeats a run."""
 
 from __future__ import annotations
 

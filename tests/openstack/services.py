@@ -252,7 +252,7 @@ class OpenStack:
 
 @contextmanager
 def running_openstack(folder):
-    assert VENV.exists(), "Run `make test-openstack`, which installs the services."
+    assert VENV.exists(), "Run `make suite NAME=openstack`, which installs the services."
     with ExitStack() as stack:
         mariadb = MariaDb()
         stack.callback(mariadb.close)

@@ -33,7 +33,7 @@ def endorsement_certificate(server, state):
 
 
 class TestOneBoot:
-    """The part that `make test-stock-short` runs."""
+    """The part that `make suite NAME=stock SHORT=1` runs."""
 
     def test_a_confined_guest_boots_with_the_gpu_pinned_cpus_and_huge_pages(self, server):
         server.shell("sysctl vm.nr_hugepages=32; systemctl try-restart libvirtd")

@@ -28,7 +28,7 @@ on_every_database = pytest.mark.parametrize("database", [SQLITE, *SERVERS], indi
 on_every_database_if_long = pytest.mark.parametrize(
     "database", [SQLITE, *(pytest.param(kind, marks=pytest.mark.long_only) for kind in SERVERS)], indirect=True
 )
-"""The same, but database servers run only with ``--long``. `make test-load` covers them at a larger scale."""
+"""The same, but database servers run only with ``--long``. `make suite NAME=load` covers them at a larger scale."""
 
 on_both_deployments = pytest.mark.parametrize("deployment", [ALL_IN_ONE, SEPARATE], indirect=True)
 """For tests of behaviour that can differ between one process and many: messages, races and failures."""

@@ -13,6 +13,8 @@ from tests.system.moves import Guest, check_agreement, delete_all, flavor, force
 from tests.system.queues import RELEASE
 from tests.system.volumes import GPU, Volume, boot, create, hosts, new
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture(scope="module")
 def shared(tmp_path_factory):

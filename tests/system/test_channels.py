@@ -19,7 +19,7 @@ from tests.system.reservations import reservation_settings
 from tests.system.sending import CHANNELS, EMAIL, Sending
 from tests.system.transcript import Shell, check_command, commands_of
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 LOGIN = ("smtp-l0gin@example.org", "p%41ss&to=x w0rd")
 PAGE = Path(__file__).parents[2] / "docs/how-to/notices.md"

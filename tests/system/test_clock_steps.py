@@ -17,7 +17,7 @@ from tests.system.notices import Notices
 from tests.system.queues import RELEASE, gpus, limit
 from tests.system.reservations import ReservationClient, in_hours, reservation_settings
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 HOUR, YEAR = 3600, 365 * 86400
 TURN = gpus(1) | RELEASE | limit("8h") | {"jetbridge:wait": "1d"}

@@ -1,4 +1,4 @@
-"""Every test that `make test-joined` selects gets joined hosts."""
+"""Every test that `make suite NAME=joined` selects gets joined hosts."""
 
 import ast
 import re

@@ -25,7 +25,7 @@ from tests.system.releases import SECOND as SECOND_RELEASE
 from tests.system.teams import Teams, with_users
 from tests.unit.archives import export_bytes
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 USERS = "/jetbridge/v1/users"
 FIRST, SECOND = "first password", "second password"

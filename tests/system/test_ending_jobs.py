@@ -14,7 +14,7 @@ from tests.system.laptops import Site, Terminal
 from tests.system.moves import Guest
 from tests.system.reservations import reservation_settings
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 DRAIN = "/jetbridge/v1/hosts/h1/drain"
 
 

@@ -11,7 +11,7 @@ from tests.system.firmware import add_image, boot, change_firmware, firmware
 from tests.system.teams import with_users
 from tests.system.volumes import GPU, Volume
 
-pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ from tests.system.notices import Notices
 from tests.system.queues import RELEASE, gpus, limit
 from tests.system.reservations import PATH, in_hours, parse_time, reservation_settings
 
-pytestmark = pytest.mark.all_in_one  # the tests move the clock
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]  # the tests move the clock
 WAIT = {"jetbridge:wait": "7d"}
 
 

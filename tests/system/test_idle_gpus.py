@@ -8,7 +8,7 @@ from tests.system.notices import Notices
 from tests.system.queues import MODELS, WAIT, gpus, limit, one_gpu_per_model
 from tests.system.reservations import reservation_settings
 
-pytestmark = pytest.mark.all_in_one  # the tests move the clock
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]  # the tests move the clock
 IDLE = "fault.gpu_idle"
 HALF = {"ram": 131072}
 """Two of these exceed the host's memory by what it reserves."""

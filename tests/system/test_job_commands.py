@@ -16,6 +16,8 @@ from tests.system.moves import Guest
 from tests.system.reservations import reservation_settings
 from tests.system.turns import ONE_MACHINE
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture(scope="module")
 def shared_site(tmp_path_factory):

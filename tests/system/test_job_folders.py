@@ -37,6 +37,8 @@ from tests.system.reservations import reservation_settings
 from tests.system.turns import ONE_MACHINE
 from tests.unit.virt import job_folders
 
+pytestmark = pytest.mark.ci
+
 ONE_GPU = fleet(host("h1", [gpu(1)]))
 
 

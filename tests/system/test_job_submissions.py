@@ -9,7 +9,7 @@ from tests.system.moves import Guest
 from tests.system.queues import gpus, limit
 from tests.system.teams import with_users
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 GPU = gpus(1)
 
 

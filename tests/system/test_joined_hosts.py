@@ -34,7 +34,7 @@ from tests.system.joined import JoinedCloud, with_hello
 from tests.system.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, every_kind, flavor, prepare
 from tests.system.volumes import Volume
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 
 @pytest.fixture(scope="module")

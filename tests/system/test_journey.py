@@ -19,6 +19,8 @@ from tests.system.cloud import fleet, gpu, host
 from tests.system.conftest import Launch, on_both_deployments, on_every_database
 from tests.system.journeys import name_of, parents, requests_of, wait_for_spans
 
+pytestmark = pytest.mark.ci
+
 
 def span_summary(span: Mapping[str, Any]) -> tuple[str, str, str, str]:
     return span["seam"], span["from"], span["to"], name_of(span)

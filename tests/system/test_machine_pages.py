@@ -15,7 +15,7 @@ from tests.system.guides import ADD_IMAGE, FIRST_GUIDE, FOR_A_TEAM, GUIDES, LOG_
 from tests.system.transcript import check_command, commands_of
 from tests.system.tutorial_machine import FLEET, Machine
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.ci, pytest.mark.slow]
 
 MEMBER_PAGES = sorted(page.name for page in GUIDES.glob("*.md") if commands_of(page, "console member"))
 PAGES = sorted({*MEMBER_PAGES, *(page.name for page in GUIDES.glob("*.md") if commands_of(page, "console machine"))})
@@ -24,7 +24,7 @@ IN_CI = (
     *("volumes.md", "images.md", "authentication.md", "remote-access.md"),
     *(FIRST_GUIDE, "take-turns.md", "reservations.md", "allow.md"),
 )
-"""The main guides. `make test-load` runs all."""
+"""The main guides. `make suite NAME=load` runs all."""
 
 FLEETS = {FIRST_GUIDE: TWO_MODELS, "take-turns.md": (ROOT / "examples/one-gpu.yaml").read_text()}
 

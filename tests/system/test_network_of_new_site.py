@@ -9,7 +9,7 @@ from tests.system.cloud import fleet, host
 from tests.system.joined import JoinedCloud
 from tests.system.teams import Teams, with_users
 
-pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
 
 
 class Site(JoinedCloud):

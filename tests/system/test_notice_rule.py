@@ -17,7 +17,7 @@ from tests.system.reservations import in_hours, reservation_settings
 from tests.system.sending import Sending
 from tests.system.teams import VISION, host_of
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 ONE_GPU = fleet(host("h1", [gpu(1)]))
 
 

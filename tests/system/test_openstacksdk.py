@@ -12,7 +12,7 @@ from openstack.connection import Connection
 
 from tests.system.cloud import Cloud, fleet, gpu, host, running
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.ci, pytest.mark.slow]
 
 VERSIONS = ["2.1", "2.37", "2.47", "2.79", "2.96"]
 

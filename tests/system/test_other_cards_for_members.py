@@ -7,6 +7,8 @@ from tests.system.cloud import fleet, gpu, host, running
 from tests.system.queues import Queue
 from tests.system.teams import with_users
 
+pytestmark = pytest.mark.ci
+
 BAD, GOOD = "0000:01:00.0", "0000:02:00.0"
 
 

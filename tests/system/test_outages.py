@@ -15,7 +15,7 @@ from tests.system.notices import Notices
 from tests.system.queues import RELEASE, gpus, limit
 from tests.system.reservations import reservation_settings
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 
 @pytest.fixture(autouse=True)

@@ -15,7 +15,7 @@ from tests.system.forked_commands import folder_with_commands
 from tests.system.forked_services import ForkedService
 from tests.system.transcript import Shell, check_command, commands_of
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.ci, pytest.mark.slow]
 
 ROOT = Path(__file__).parents[2]
 DEFAULT_PAGES = (

@@ -8,6 +8,8 @@ from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import Guest
 from tests.system.queues import PREEMPTIBLE, WAIT, Queue, gpus
 
+pytestmark = pytest.mark.ci
+
 NUMA = {"cells": 2, "cpus_per_cell": 8, "memory_mb_per_cell": 8192}
 ON_ONE_NODE = {"hw:numa_nodes": "1", "hw:pci_numa_affinity_policy": "required"}
 

@@ -20,7 +20,7 @@ from tests.system.teams import host_of
 
 # ruff: noqa: F811 - the fixtures are imported
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 PINNED = {"hw:cpu_policy": "dedicated"}
 

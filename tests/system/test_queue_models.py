@@ -6,6 +6,8 @@ from tests.system.cloud import running
 from tests.system.moves import check_agreement, post
 from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, Queue, one_gpu_per_model
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture(
     scope="module", params=["alias", *(pytest.param(name, marks=pytest.mark.slow) for name in list(MODELS)[1:])]

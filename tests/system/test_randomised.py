@@ -1,4 +1,4 @@
-"""Short versions of the random-operation and fuzz tests of `make test-long`. `--seed` selects other inputs for the fuzzers."""
+"""Short versions of the random-operation and fuzz tests of `make suite NAME=long`. `--seed` selects other inputs for the fuzzers."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.long.planted import FAULTS, ROOT
 from tests.long.surface import Surface, hosts
 from tests.system.cloud import running
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.ci, pytest.mark.slow]
 
 SEED = 1
 OPERATIONS = 150

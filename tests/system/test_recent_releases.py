@@ -27,7 +27,7 @@ from tests.system.sending import Sending
 from tests.system.teams import Teams, with_users
 from tests.system.volumes import GPU, Volume
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 FOURTH_STATUSES = {
     "running": "ACTIVE",
     "released": "SHUTOFF",

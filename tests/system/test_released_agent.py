@@ -14,7 +14,7 @@ from tests.system.released_agents import PREVIOUS_RELEASE, mixed_cloud, released
 from tests.system.transfers import archive_of, condition_of, lose_files, restore_in_place
 from tests.system.volumes import GPU, Volume
 
-pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
 OLDER_RELEASE = "34336089"
 
 

@@ -16,7 +16,7 @@ from tests.system.moves import Guest
 from tests.system.released_agents import VERSION, unpack
 from tests.system.reservations import reservation_settings
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 RELEASE = "92229aa6"
 

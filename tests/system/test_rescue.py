@@ -26,6 +26,8 @@ from tests.system.logins import drive_files, new_key
 from tests.system.moves import Guest, check_agreement, delete_all, flavor, force_down, post
 from tests.system.volumes import GPU, Volume, hosts
 
+pytestmark = pytest.mark.ci
+
 RELEASES = GPU | {"jetbridge:release_on_stop": "true"}
 
 

@@ -13,7 +13,7 @@ from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, gpus, limit,
 from tests.system.reservations import PATH, ReservationClient, in_hours, parse_time, reservation_settings
 from tests.system.teams import host_of, with_users
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 
 @pytest.fixture(scope="module")

@@ -8,7 +8,7 @@ from tests.system.cloud import T4, fleet, gpu, host
 from tests.system.lost_data import copy_databases
 from tests.system.moves import Guest, every_kind, prepare
 
-pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
 
 
 def test_stopped_unknown_guests_keep_their_devices(launch, tmp_path):

@@ -8,7 +8,7 @@ from tests.system.moves import Guest, post
 from tests.system.restores import back_up, forgotten, hosts, restore
 from tests.system.volumes import GPU, Volume, volume_files
 
-pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
 
 
 def spare(guest, volume):

@@ -16,7 +16,7 @@ from tests.system.cloud import fleet, host
 from tests.system.joined import JoinedCloud
 from tests.system.teams import Teams, with_users
 
-pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
 
 HOSTS = fleet(host("h1", []), host("h2", []))
 

@@ -15,7 +15,7 @@ from tests.system.queues import MODELS, PREEMPTIBLE, RELEASE, Queue, gpus, limit
 from tests.system.reservations import ReservationClient, in_hours, parse_time, reservation_settings
 from tests.system.turns import ONE_MACHINE, Machine
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 
 class Reader(Machine, ReservationClient):

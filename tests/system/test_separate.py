@@ -22,6 +22,8 @@ from tests.system.cloud import T4, fleet, gpu, host
 from tests.system.races import boot_at_once, check_journals, delete_all
 from tests.system.separate import SeparateCloud
 
+pytestmark = pytest.mark.ci
+
 QUICK = Settings(service_down_time=15, report_interval=1, update_resources_interval=2)
 """Settings that detect a dead service quickly."""
 

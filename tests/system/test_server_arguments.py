@@ -14,6 +14,8 @@ from tests.system.laptops import Site, Terminal
 from tests.system.reservations import reservation_settings
 from tests.system.turns import ONE_MACHINE
 
+pytestmark = pytest.mark.ci
+
 REFUSING = ["stop {}", "delete {}", "ssh {}", "jupyter {}", "run {} -- true", "logs {}"]
 READING = [
     "cd list {}",

@@ -17,6 +17,8 @@ from tests.system.journeys import parents, wait_for_spans
 from tests.system.moves import Guest, check_agreement, delete_all
 from tests.system.volumes import GPU, Volume, boot, check_attachments, create, held_volumes, hosts, new, volume_files
 
+pytestmark = pytest.mark.ci
+
 UNKNOWN = "11111111-2222-4333-8444-555555555555"
 
 

@@ -13,6 +13,8 @@ from tests.system.forked_commands import folder_with_commands
 from tests.system.laptops import Site
 from tests.system.reservations import reservation_settings
 
+pytestmark = pytest.mark.ci
+
 GPUS = 4
 FLEET = fleet(*(host(name, [gpu(1), gpu(2)], vcpus=32, memory_mb=131072) for name in ("h1", "h2")))
 MEMBERS = ("ana", "ali", "bo")

@@ -12,6 +12,8 @@ from tests.system.moves import check_agreement
 from tests.system.queues import WAIT
 from tests.system.teams import with_users
 
+pytestmark = pytest.mark.ci
+
 WITHOUT_GPUS = "jetbridge:startWithoutGpus"
 FULL, SMALL = (GENERATED.vcpus, GENERATED.memory_mb), (2, 4096)
 

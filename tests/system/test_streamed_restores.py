@@ -15,7 +15,7 @@ from tests.system.transfers import (
 )
 from tests.system.volumes import GPU, Volume, boot, hosts, new
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 
 @pytest.fixture

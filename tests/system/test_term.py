@@ -6,7 +6,7 @@ from tests.system.guides import LOG_IN, ROOT, prepare
 from tests.system.transcript import check_command, commands_of
 from tests.system.tutorial_machine import Machine
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.ci, pytest.mark.slow]
 
 TERM = ROOT / "tests/data/term.md"
 PEOPLE = ("admin", "ann", "ben", "cem", "dia", "eli")

@@ -32,7 +32,7 @@ from tests.system.restores import adopt_fixture, forgotten, hosts  # noqa: F401
 from tests.system.turns import ONE_MACHINE
 from tests.system.volumes import GPU, Volume, check_attachments
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 MIB = 1024**2
 
 

@@ -26,6 +26,8 @@ from tests.system.moves import check_agreement, delete_all
 from tests.system.releases import FIRST, REVISIONS, SECOND, THIRD, guests_by_name, restore
 from tests.system.volumes import Volume
 
+pytestmark = pytest.mark.ci
+
 HOSTS = ("pci", "mdev", "vendor", "cyborg", "alias")
 STATUSES = {
     **dict.fromkeys(("alias", "placement", "mdev", "vendor", "cyborg", "sriov"), "ACTIVE"),

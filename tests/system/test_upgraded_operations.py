@@ -46,7 +46,7 @@ UNFINISHED = """
     WHERE state NOT IN ('done', 'failed')
 """
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 
 def as_if_recorded_now(data, folder):

@@ -16,6 +16,8 @@ from tests.system.cloud import Cloud, host, hypervisor, running
 from tests.system.conftest import Launch
 from tests.system.vgpus import available_mdevs, card, vgpu_config
 
+pytestmark = pytest.mark.ci
+
 ONE_VGPU, TWO_VGPUS, FOUR_VGPUS = {"resources:VGPU": "1"}, {"resources:VGPU": "2"}, {"resources:VGPU": "4"}
 FOREIGN = "c0ffee00-0000-4000-8000-000000000001"
 

@@ -21,6 +21,8 @@ from tests.system.moves import Guest, check_agreement, delete_all
 from tests.system.restores import end_holds, refusal
 from tests.system.volumes import Volume, boot, check_attachments, check_exclusive, held_volumes, new
 
+pytestmark = pytest.mark.ci
+
 GPU = {"pci_passthrough:alias": "GPU:1"}
 
 

@@ -1,6 +1,7 @@
 """Every imported package is declared in pyproject.toml, and no module imports a library's private names."""
 
 import ast
+import re
 import sys
 import tomllib
 from functools import cache
@@ -54,3 +55,13 @@ def test_every_imported_package_is_declared(folder, distributions):
 
 def test_no_private_name_of_a_library_is_imported():
     assert sorted(name for name in third_party_imports("jetbridge") if "._" in name) == []
+
+
+def test_the_demos_lock_file_is_a_part_of_the_whole_one_without_the_tools():
+    demo, whole = (
+        dict(re.findall(r"(?m)^([a-z][\w-]*)==(\S+)", (ROOT / name).read_text()))
+        for name in ("requirements-demo.lock", "requirements.lock")
+    )
+    assert demo.items() <= whole.items(), "Run `make lock`."
+    assert {canonicalize_name(Requirement(line).name) for line in PROJECT["dependencies"]} <= demo.keys()
+    assert {"playwright", "mypy", "ruff", "pytest", "uv", "mkdocs"}.isdisjoint(demo)

@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from scripts.suites import ROOT
+from scripts.suites import ROOT, SUITES_FILE
 from tests import outcomes
 
 PYTEST = f"PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 {sys.executable} -m pytest -p tests.resume $(OPTIONS) test_some.py"
@@ -61,7 +61,8 @@ def test_a_killed_run_resumes_with_the_failed_and_the_unfinished_tests(tmp_path,
         code = subprocess.run(command, cwd=tmp_path, env=environment, process_group=0).returncode
         return code, (tmp_path / "ran").read_text().split()
 
-    (tmp_path / "Makefile").write_text(MAKEFILE)
+    (tmp_path / "tests").mkdir()
+    (tmp_path / SUITES_FILE).write_text(MAKEFILE)
     (tmp_path / "test_some.py").write_text(TESTS)
     (tmp_path / "broken").touch()
     assert run() == (-signal.SIGKILL, ["first", "first", "busy_child", "failing", "step", "killed"])

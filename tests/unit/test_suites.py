@@ -1,4 +1,4 @@
-"""The runner of CI and of the release run, on a project whose Makefile has three small targets."""
+"""The runner of CI and of the release run, on a project with three small suites."""
 
 import os
 import re
@@ -12,7 +12,7 @@ from contextlib import suppress
 import psutil
 import pytest
 
-from scripts.suites import CI, RELEASE, ROOT, Run, suites_of, table
+from scripts.suites import CI, RELEASE, ROOT, SUITES_FILE, Run, suites_of, table
 from tests import outcomes
 from tests.processes import wait_ended
 
@@ -24,7 +24,8 @@ RUN_LAB = [sys.executable, "-m", "scripts.suites", "release", "lab"]
 
 @pytest.fixture
 def run(tmp_path):
-    (tmp_path / "Makefile").write_text(MAKEFILE)
+    (tmp_path / "tests").mkdir()
+    (tmp_path / SUITES_FILE).write_text(MAKEFILE)
 
     def start(wanted=SUITES, *, resume=False):
         (tmp_path / "ran").write_text("")
@@ -80,9 +81,11 @@ def copy_runner(project):
 
 @pytest.fixture
 def busy(tmp_path):
-    """Yield a runner and its suite's program, which is the child of a shell as in `make test-joined`."""
+    """Yield a runner and its suite's program, which is the child of a shell as in `make suite NAME=joined`."""
     copy_runner(tmp_path)
-    (tmp_path / "Makefile").write_text("lab:\n\ttest -e pid || sh -c 'echo $$$$ >new; mv new pid; exec sleep 600'; :\n")
+    (tmp_path / SUITES_FILE).write_text(
+        "lab:\n\ttest -e pid || sh -c 'echo $$$$ >new; mv new pid; exec sleep 600'; :\n"
+    )
     runner = subprocess.Popen(RUN_LAB, cwd=tmp_path, stdout=subprocess.DEVNULL, process_group=0)
     while not (tmp_path / "pid").exists():
         assert runner.poll() is None
@@ -117,7 +120,7 @@ def test_no_run_starts_while_a_suite_of_a_killed_run_goes_on(busy, tmp_path):
 @pytest.mark.parametrize(("send", "number"), [(os.killpg, signal.SIGINT), (os.kill, signal.SIGTERM)])
 def test_a_signal_ends_every_lane_and_prints_the_table(tmp_path, send, number):
     copy_runner(tmp_path)
-    (tmp_path / "Makefile").write_text(".DEFAULT:\n\techo $$$$ >$@.new; mv $@.new $@.pid; exec sleep 60\n")
+    (tmp_path / SUITES_FILE).write_text(".DEFAULT:\n\techo $$$$ >$@.new; mv $@.new $@.pid; exec sleep 60\n")
     command = [sys.executable, "-m", "scripts.suites", "ci"]
     runner = subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True, process_group=0)
     while len(started := list(tmp_path.glob("*.pid"))) < len(CI[0]):
@@ -133,7 +136,7 @@ def test_a_signal_ends_every_lane_and_prints_the_table(tmp_path, send, number):
 
 
 def test_a_target_names_every_test_file_that_does_more_with_long():
-    makefile = (ROOT / "Makefile").read_text()
+    makefile = (ROOT / SUITES_FILE).read_text()
     recipes = " ".join(re.findall(r"(?m)^\t.* --long .*", makefile))
     files = [file for file in ROOT.glob("tests/**/test_*.py") if re.search(r'getoption\("--long"', file.read_text())]
     assert files
@@ -141,11 +144,19 @@ def test_a_target_names_every_test_file_that_does_more_with_long():
 
 
 def test_the_release_run_covers_every_test_target():
-    targets = set(re.findall(r"(?m)^([a-z-]+):", (ROOT / "Makefile").read_text()))
+    targets = set(re.findall(r"(?m)^([a-z-]+):", (ROOT / SUITES_FILE).read_text()))
     in_release, in_ci = ({suite.split()[0] for suite in suites_of(plan)} for plan in (RELEASE, CI))
     assert in_release | in_ci <= targets
-    whole_suites = {name for name in targets if name.startswith("test-") and not name.endswith("-short")}
-    assert whole_suites - in_release == {"test-all", "test-changed", "test-release", "test-repeatable", "test-team"}
+    assert targets - in_release == {"lock-peers", "repeatable", "team"}
+
+
+@pytest.mark.parametrize(("variables", "code"), [([], 0), (["NAME=kil"], 2)])
+def test_make_lists_the_suites_unless_it_is_given_one(variables, code):
+    done = subprocess.run(
+        ["make", "suite", *variables], cwd=ROOT, env={"PATH": os.defpath}, capture_output=True, text=True
+    )
+    assert done.returncode == code
+    assert " kill: SIGKILL at every step" in done.stdout
 
 
 def test_a_new_run_forgets_the_tests_that_have_passed(run, tmp_path):

@@ -1,6 +1,6 @@
 """Invariants of a host's device rows under random operations, on a real database and a simulated hypervisor.
 
-`make test-long` tries longer sequences.
+`make suite NAME=long` tries longer sequences.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The mutations that `make mutants` generates."""
+"""The mutations that `make suite NAME=mutants` generates."""
 
 from __future__ import annotations
 

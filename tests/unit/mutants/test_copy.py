@@ -1,4 +1,4 @@
-"""`make mutants` runs the tests in a copy of the project."""
+"""`make suite NAME=mutants` runs the tests in a copy of the project."""
 
 import subprocess
 import sys
