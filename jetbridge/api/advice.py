@@ -3,7 +3,7 @@
 The advice is written when it is read, because it depends on the reader's rights and on the holders' present state.
 A command is suggested only if admission offers it, and the request then starts in the scheduler's dry run.
 No command stops someone else's server: the advice names its owner instead. None ends a job, which frees its server.
-The functions ask the scheduler, so call them outside any transaction.
+``with_advice`` and ``advice_while_waiting`` ask the scheduler, so call them outside any transaction.
 """
 
 from __future__ import annotations
@@ -11,16 +11,14 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 from jetbridge.api.services import ApiServices
 from jetbridge.db import (
-    competitors,
     lost_devices,
     mobility,
     quota_usage,
     request_specs,
-    reservation_members,
     reservations,
     servers,
     verdicts,
@@ -40,19 +38,15 @@ from jetbridge.model.waiting import WAIT_HINT, longest_wait
 from jetbridge.quota import demand
 from jetbridge.quota.resources import devices_of
 from jetbridge.reasons import OTHER_DEVICES, counted
-from jetbridge.rpc.payloads import Freed
-from jetbridge.steps import admission, restores, waiting
+from jetbridge.rpc.replies import Remedies
+from jetbridge.steps import admission, competitors, restores, waiting
+from jetbridge.steps.competitors import Competitor, is_stopped
 
 logger = logging.getLogger(__name__)
 
-MAX_EXAMINED = 100
-MAX_TRIED = 8
-"""The holders whose release is tried, of those that the caller sees. Each trial plans the whole queue."""
 MAX_NAMED = 3
 
-# Prefixes of the scheduler's refusal rules that mean a shortage of devices, or of CPUs and memory.
-_DEVICE_RULES = (OTHER_DEVICES, "pci", "device", "placement.eligible")
-_CAPACITY_RULES = ("cpu", "ram", "numa", "pci.numa", "placement.conflict")
+_UNTRIED: Remedies = {"released": [], "shelved": [], "can_wait": False}
 
 UserName = Callable[[str], str | None]
 """Returns a user's name, given the ID."""
@@ -76,7 +70,6 @@ class _Holder(NamedTuple):
 
     server: Server
     reserved: bool  # it runs in a reservation
-    has_lost_card: bool
     release: str | None = None
     shelve: str | None = None
 
@@ -86,39 +79,35 @@ def advice(
     context: RequestContext,
     spec: RequestSpec,
     rules: Collection[str],
+    remedies: Remedies,
     user_name: UserName,
-    *,
-    excluded: Sequence[str] = (),
-    how_to_wait: str | None = None,
-    shared: bool = False,
+    how_to_wait: str | None,
 ) -> Advice:
     """Return the advice for a refusal, or none if its ``rules`` are not about resources that are in use or promised.
 
     ``how_to_wait`` repeats the request with a wait of ``{duration}``. It is None for the actions that never wait.
-    A view that clients poll asks for the ``shared`` forecast.
     """
     with services.database.read() as conn:
-        found: Sequence[Server] = ()
-        if any(rule.startswith(_DEVICE_RULES) for rule in rules):
-            found = _competitors(conn, context, spec, of_devices=True)
-        if not found and any(rule.startswith(_CAPACITY_RULES) for rule in rules):
-            found = _competitors(conn, context, spec, of_devices=False)
-        if not found and not any(rule.startswith("promised.") for rule in rules):
+        rivals = competitors.find(conn, context, spec, rules)
+        if not _is_contested(rivals, rules):
             return Advice()
         sentences = [_own_reservation(conn, spec)] if "promised.reservation" in rules else []
-        holders = _holders(conn, context, found, services.settings.service_down_time)
+        proven = _in_the_way(conn, context, rivals, remedies, services.settings.service_down_time)
         longest = longest_wait(waiting.with_present_key(conn, spec.full_flavor), services.settings.queue_max_wait_hours)
-    proven, can_wait = _tried(services, context, spec, excluded, holders, shared)
     sentences += _sentences(context, proven, user_name)
     own = (each.server for each in proven if each.release and each.server.project_id == spec.project_id)
-    stopped = [each for each in own if _is_stopped(each) and each.project_id == context.project]
+    stopped = [each for each in own if is_stopped(each) and each.project_id == context.project]
     stopped.sort(key=lambda each: each.user_id != context.user)
     owner = _other_owner(context, stopped[0], user_name) if stopped else None
     holder = stopped[0].display_name if stopped else None
-    if how_to_wait and can_wait and longest:
+    if how_to_wait and remedies["can_wait"] and longest:
         sentences.append(f"To wait in the queue, {how_to_wait.format(duration=format_duration(longest))}.")
         return Advice(" ".join(filter(None, sentences)), longest, holder, owner)
     return Advice(" ".join(filter(None, sentences)), holder=holder, owner=owner)
+
+
+def _is_contested(rivals: Sequence[Competitor], rules: Collection[str]) -> bool:
+    return bool(rivals) or any(rule.startswith("promised.") for rule in rules)
 
 
 def _own_reservation(conn: Connection, spec: RequestSpec) -> str:
@@ -143,11 +132,12 @@ def advice_while_waiting(
 ) -> str:
     """Return sentences about the holders of the devices that a request in the queue could use."""
     with services.database.read() as conn:
-        found = _competitors(conn, context, spec, of_devices=True)
-        holders = _holders(conn, context, found, services.settings.service_down_time)
-    if not holders:
+        rivals = competitors.find(conn, context, spec, [OTHER_DEVICES])
+    if not rivals:
         return ""
-    proven, _ = _tried(services, context, spec, excluded, holders, shared=True)
+    remedies = _try(services, context, spec, excluded, rivals)
+    with services.database.read() as conn:
+        proven = _in_the_way(conn, context, rivals, remedies, services.settings.service_down_time)
     return " ".join(_sentences(context, proven, user_name))
 
 
@@ -161,46 +151,55 @@ def with_advice(
         stored, spec = verdicts.of_server(conn, server.uuid), request_specs.get(conn, server.uuid)
     last_attempt = [each.group for each in stored if each.attempt == stored[-1].attempt]
     rules = [group.reason.rule for group in last_attempt if group.reason]
-    if not rules or any(each.passed for each in last_attempt):
+    if any(each.passed for each in last_attempt):
         return fault
+    with services.database.read() as conn:
+        rivals = competitors.find(conn, context, spec, rules)
+    if not _is_contested(rivals, rules):
+        return fault
+    remedies = _try(services, context, spec, (), rivals)
     again = f"delete this server and create it with `--hint {WAIT_HINT}={{duration}}`"
     how_to_wait = None if server.launched_at else again
-    text = advice(services, context, spec, rules, user_name, how_to_wait=how_to_wait, shared=True).text
+    text = advice(services, context, spec, rules, remedies, user_name, how_to_wait).text
     return replace(fault, message=f"{fault.whole_message.rstrip('.')}. {text}" if text else fault.whole_message)
 
 
-def _competitors(conn: Connection, context: RequestContext, spec: RequestSpec, *, of_devices: bool) -> list[Server]:
-    """Return the servers that have resources of the requested kind, stopped ones first."""
-    uuids = [
-        uuid
-        for project in (context.project, None)
-        for uuid in competitors.find(
-            conn, project_id=project, host=spec.force_host, with_devices=of_devices, limit=MAX_EXAMINED
-        )
-        if uuid != spec.instance_uuid
-    ]
-    if of_devices and uuids:
-        kinds = quota_usage.device_kinds(conn)
-        requested = devices_of(demand.of_server(spec, kinds))
-        held = request_specs.get_many(conn, uuids)
-        uuids = [uuid for uuid, each in held.items() if requested & demand.of_server(each, kinds)]
-    return sorted(servers.get_many(conn, list(dict.fromkeys(uuids))).values(), key=lambda each: not _is_stopped(each))
+def _try(
+    services: ApiServices,
+    context: RequestContext,
+    spec: RequestSpec,
+    excluded: Sequence[str],
+    rivals: Sequence[Competitor],
+) -> Remedies:
+    """Ask for a view that clients poll, so the scheduler may give the same answer again."""
+    trials = competitors.trials(context, rivals)
+    payload = {"spec": request_specs.to_json(spec), "exclude_hosts": list(excluded), "trials": trials, "shared": True}
+    try:
+        return cast(Remedies, services.bus.call(context, "scheduler", "try_remedies", payload, source="api"))
+    except JetbridgeError as error:
+        logger.warning("[%s] Could not try the advice for server %s: %s", context.request_id, spec.instance_uuid, error)
+        return _UNTRIED
 
 
-def _holders(conn: Connection, context: RequestContext, found: Sequence[Server], down_time: int) -> list[_Holder]:
-    """Add the commands to the first servers. Of those that the caller cannot see, an admin could release stopped ones."""
-    members = reservation_members.current(conn, utcnow())
-    lost = lost_devices.of_servers(conn, found)
-    holders = [_Holder(each, each.uuid in members, each.uuid in lost) for each in found]
-    holders.sort(key=lambda each: each.reserved)
-    tried = _to_try(context, [each.server for each in holders if not each.server.has_open_job])
-    return [_with_commands(conn, context, each, down_time) if each.server.uuid in tried else each for each in holders]
+def _in_the_way(
+    conn: Connection, context: RequestContext, rivals: Sequence[Competitor], remedies: Remedies, down_time: int
+) -> list[_Holder]:
+    """Return the holders with the commands that work. If the request would not fit an empty host, no other is in its way.
 
-
-def _to_try(context: RequestContext, found: Sequence[Server]) -> set[str]:
-    visible = [each for each in found if context.sees(each.project_id)]
-    stopped = [each for each in found if not context.sees(each.project_id) and _is_stopped(each)]
-    return {each.uuid for each in (*visible[:MAX_TRIED], *stopped[:MAX_NAMED])}
+    Neither is one whose card is lost, unless its stop would help.
+    """
+    lost = lost_devices.of_servers(conn, [rival.server for rival in rivals])
+    holders = []
+    for server, reserved in rivals:
+        holder = _Holder(server, reserved)
+        if server.uuid in remedies["released"] or server.uuid in remedies["shelved"]:
+            offered = _with_commands(conn, context, holder, down_time)
+            release = offered.release if server.uuid in remedies["released"] else None
+            shelve = offered.shelve if server.uuid in remedies["shelved"] else None
+            holder = holder._replace(release=release, shelve=shelve)
+        if holder.release or holder.shelve or (remedies["can_wait"] and server.uuid not in lost):
+            holders.append(holder)
+    return holders
 
 
 def _with_commands(conn: Connection, context: RequestContext, holder: _Holder, down_time: int) -> _Holder:
@@ -222,61 +221,11 @@ def _with_commands(conn: Connection, context: RequestContext, holder: _Holder, d
     return holder
 
 
-def _tried(
-    services: ApiServices,
-    context: RequestContext,
-    spec: RequestSpec,
-    excluded: Sequence[str],
-    holders: Sequence[_Holder],
-    shared: bool,
-) -> tuple[list[_Holder], bool]:
-    """Return the holders with only the commands that let the request start, and whether the queue would take the request."""
-    nothing: Freed = {"released": [], "shelved": []}
-    trials = [
-        nothing,
-        *(_released(each) for each in holders if each.release),
-        *(_shelved(each) for each in holders if each.shelve),
-    ]
-    payload = {"spec": request_specs.to_json(spec), "exclude_hosts": list(excluded), "trials": trials, "shared": shared}
-    try:
-        reply = services.bus.call(context, "scheduler", "try_remedies", payload, source="api")
-    except JetbridgeError as error:
-        logger.warning("[%s] Could not try the advice for server %s: %s", context.request_id, spec.instance_uuid, error)
-        return [each._replace(release=None, shelve=None) for each in holders], False
-    working = [trial for trial, starts in zip(trials, reply["starts"], strict=True) if starts]
-    if nothing in working:  # no holder is in the way any more
-        working = []
-    return _proven(holders, working, can_ever_fit=reply["can_wait"]), reply["can_wait"]
-
-
-def _proven(holders: Sequence[_Holder], working: Sequence[Freed], *, can_ever_fit: bool) -> list[_Holder]:
-    """Keep the commands that work. If the request would not fit an empty host, no other holder is in its way.
-
-    Neither is one whose card is lost, unless its stop would help.
-    """
-    proven = [
-        each._replace(
-            release=each.release if _released(each) in working else None,
-            shelve=each.shelve if _shelved(each) in working else None,
-        )
-        for each in holders
-    ]
-    return [each for each in proven if (can_ever_fit and not each.has_lost_card) or each.release or each.shelve]
-
-
-def _released(holder: _Holder) -> Freed:
-    return {"released": [holder.server.uuid], "shelved": []}
-
-
-def _shelved(holder: _Holder) -> Freed:
-    return {"released": [], "shelved": [holder.server.uuid]}
-
-
 def _sentences(context: RequestContext, holders: Sequence[_Holder], user_name: UserName) -> Iterator[str]:
     visible = [each for each in holders if context.sees(each.server.project_id)]
     visible.sort(key=lambda each: (not each.release, not each.shelve, each.server.user_id != context.user))
     for holder in visible[:MAX_NAMED]:
-        state = "is stopped and still holds" if _is_stopped(holder.server) else "is using"
+        state = "is stopped and still holds" if is_stopped(holder.server) else "is using"
         owner = _other_owner(context, holder.server, user_name)
         subject = f"{holder.server.display_name} of {owner}" if owner else holder.server.display_name
         yield f"Server {subject} {state} such resources{_remedy(holder, is_own=owner is None)}."
@@ -303,10 +252,6 @@ def _remedy(holder: _Holder, *, is_own: bool) -> str:
         return " in a reservation" if holder.reserved else ""
     if is_own:
         return f": free them with {commands}"
-    if holder.release and _is_stopped(holder.server):  # that ends no work, and the command asks first
+    if holder.release and is_stopped(holder.server):  # that ends no work, and the command asks first
         return f": free them with `jetbridge stop {holder.server.uuid}`"
     return ": ask its owner to free them"
-
-
-def _is_stopped(server: Server) -> bool:
-    return server.vm_state is VmState.STOPPED and server.task_state is None

@@ -28,22 +28,13 @@ NO_ROOM = Sentence.of("busy.other")
 
 
 def find(
-    services: ApiServices,
-    context: RequestContext,
-    specs: Sequence[RequestSpec],
-    excluded: Sequence[str] = (),
-    *,
-    shared: bool = False,
+    services: ApiServices, context: RequestContext, specs: Sequence[RequestSpec], *, shared: bool = False
 ) -> list[Sentence | None]:
     """Return what each request lacks now. None: nothing that the queue knows of, or the scheduler did not answer.
 
     A view that clients poll asks for the ``shared`` forecast.
     """
-    payload = {
-        "specs": [request_specs.to_json(spec) for spec in specs],
-        "exclude_hosts": list(excluded),
-        "shared": shared,
-    }
+    payload = {"specs": [request_specs.to_json(spec) for spec in specs], "exclude_hosts": [], "shared": shared}
     try:
         reply = services.bus.call(
             context, "scheduler", "find_shortages", payload, source="api", timeout=TIMEOUT_SECONDS

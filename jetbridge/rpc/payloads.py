@@ -208,6 +208,7 @@ class CheckMove(OneServer):
     spec: dict[str, Any]
     exclude_hosts: list[str]
     may_wait: bool  # the workflow can join the queue
+    alternatives: NotRequired[dict[str, dict[str, Any]]]  # specs to try after a refusal. With it, the reply has advice
 
 
 class PromisedDisk(TypedDict):
@@ -241,7 +242,7 @@ class QueueQuestion(TypedDict):
 class TryRemedies(QueueQuestion):
     spec: dict[str, Any]
     exclude_hosts: list[str]
-    trials: list[Freed]
+    trials: Freed  # each server is tried alone
 
 
 class FindShortages(RequestSpecs, QueueQuestion):
@@ -268,8 +269,8 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
     "scheduler": {
         "select_destinations": Method(SelectDestinations, replies.Destinations),
         "select_move": Method(SelectMove, replies.MoveDestination),
-        "check_move": Method(CheckMove, replies.MoveCheck),
-        "try_remedies": Method(TryRemedies, replies.Remedies, (1, 1)),
+        "check_move": Method(CheckMove, replies.MoveCheck, (2, 0)),
+        "try_remedies": Method(TryRemedies, replies.Remedies, (2, 0)),
         "find_shortages": Method(FindShortages, replies.Shortages, (1, 1)),
         "find_free_devices": Method(QueueQuestion, replies.FreeDevicesBesideWaiters),
         "dry_run": Method(DryRunRequest, replies.DryRun),

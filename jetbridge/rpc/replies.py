@@ -119,9 +119,22 @@ class Change(TypedDict):
     latest: str | None  # the latest end that is possible
 
 
+class Remedies(TypedDict):
+    released: list[str]  # the servers whose release alone would let the request start
+    shelved: list[str]
+    can_wait: bool  # the queue would accept the request
+
+
+class RefusalAdvice(TypedDict):
+    rules: list[str]  # the rule name of each reason for the refusal
+    shortage: Shortage | None
+    remedies: Remedies
+    alternatives: list[str]  # those that would start now
+
+
 class MoveCheck(TypedDict):
     refusal: str | None
-    rules: list[str]  # the rule name of each reason for the refusal
+    advice: NotRequired[RefusalAdvice]
 
 
 class BrokenPromise(TypedDict):
@@ -130,11 +143,6 @@ class BrokenPromise(TypedDict):
 
 class PromisedDisk(BrokenPromise):
     gb: int  # what must stay free
-
-
-class Remedies(TypedDict):
-    starts: list[bool]  # for each trial
-    can_wait: bool  # the queue would accept the request
 
 
 class ImageRefusals(TypedDict):

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from random import Random
@@ -60,6 +61,7 @@ from jetbridge.scheduler.queue.shortage import find_shortages
 from jetbridge.scheduler.select import HostLimits, Outcome, SelectionOptions
 from jetbridge.scheduler.snapshot import SnapshotCache
 from jetbridge.scheduler.weighers import WeigherOptions
+from jetbridge.steps import competitors
 
 logger = logging.getLogger(__name__)
 
@@ -183,19 +185,42 @@ class SchedulerManager:
 
     def handle_check_move(self, context: RequestContext, payload: payloads.CheckMove) -> replies.MoveCheck:
         """Return why ``select_move`` would now refuse the request instead of placing or queueing it. Records nothing."""
-        spec, uuid = request_specs.from_json(payload["spec"]), payload["server_uuid"]
+        uuid = payload["server_uuid"]
         held = self._placement.by(SOURCE, context, uuid).allocations(uuid).by_provider if self._placement else {}
-        request, _ = self._move_request(context, spec, payload["exclude_hosts"], str(uuid4()), held)
-        request = self._sized(request)
-        (spec,), outcome, prefix = request.specs, self._try(request), ""
+
+        def request_of(stored: dict[str, Any]) -> Request:
+            spec = request_specs.from_json(stored)
+            return self._sized(self._move_request(context, spec, payload["exclude_hosts"], str(uuid4()), held)[0])
+
+        request = request_of(payload["spec"])
+        outcome, prefix = self._try(request), ""
         try:
             if outcome.selections is not None or self._admissions.would_wait(request, may_wait=payload["may_wait"]):
-                return {"refusal": None, "rules": []}
+                return {"refusal": None}
         except NeverFits:
             prefix = f"{NEVER_FITS}. "
-        outcome, message = self._explainer.explain(outcome, [spec])
-        rules = [] if prefix else sorted({group.reason.rule for group in outcome.last_verdicts if group.reason})
-        return {"refusal": NoValidHost(reason=prefix + message).message, "rules": rules}
+        outcome, message = self._explainer.explain(outcome, request.specs)
+        reply: replies.MoveCheck = {"refusal": NoValidHost(reason=prefix + message).message}
+        if "alternatives" in payload:
+            rules = [] if prefix else sorted({group.reason.rule for group in outcome.last_verdicts if group.reason})
+            fitting = [name for name, spec in payload["alternatives"].items() if self._starts_now(request_of(spec))]
+            reply["advice"] = self._advice(context, payload, rules, fitting)
+        return reply
+
+    def _starts_now(self, request: Request) -> bool:
+        with suppress(NeverFits):
+            return self._try(request).selections is not None or self._admissions.would_wait(request, may_wait=False)
+        return False
+
+    def _advice(
+        self, context: RequestContext, payload: payloads.CheckMove, rules: list[str], alternatives: list[str]
+    ) -> replies.RefusalAdvice:
+        spec, excluded = payload["spec"], payload["exclude_hosts"]
+        with self._database.read() as conn:
+            trials = competitors.trials(context, competitors.find(conn, context, request_specs.from_json(spec), rules))
+        remedies = try_remedies(self._reader, context, {"spec": spec, "exclude_hosts": excluded, "trials": trials})
+        (shortage,) = find_shortages(self._reader, context, {"specs": [spec], "exclude_hosts": excluded})["shortages"]
+        return {"rules": rules, "shortage": shortage, "remedies": remedies, "alternatives": alternatives}
 
     def _try(self, request: Request) -> Outcome:
         """Select within the promises, without allocating or recording anything."""

@@ -10,7 +10,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from tests.system.allocations import allocation, check_allocations
-from tests.system.cloud import running
+from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import (
     EVERYTHING,
     HOSTS,
@@ -265,3 +265,21 @@ def test_a_delete_during_a_release_or_a_start_leaves_nothing(cloud, action):
     cloud.act(guest.id, action)
     delete_all(cloud)
     check_allocations(cloud, ())
+
+
+def test_a_refused_start_asks_the_scheduler_once(tmp_path):
+    with running(tmp_path, fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)]))) as cloud:
+        cloud.stop()
+        cloud.events = events = []
+        cloud.start()
+        guest = Guest.boot(cloud, KINDS["pci"] | RELEASE_ON_STOP)
+        guest.do("os-stop")
+        holder = Guest.boot(cloud, KINDS["pci"], on=guest.host)
+        cloud.client.post(f"/servers/{guest.id}/metadata", json={"metadata": STAY})
+        events.clear()
+        response = cloud.client.post(f"/servers/{guest.id}/action", json={"os-start": None})
+        request_id = response.headers["x-openstack-request-id"]
+        asked = [event.what for event in events if (event.request_id, event.target) == (request_id, "scheduler")]
+    assert (response.status_code, asked) == (409, ["check_move"])
+    for remedy in f"jetbridge stop {holder.id}", "--queue", "Another host has room", "--without-gpus":
+        assert remedy in response.text

@@ -6,7 +6,9 @@ After a 202, ``openstack ... --wait`` cannot see such a failure: the server just
 from __future__ import annotations
 
 import logging
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from typing import Any, NamedTuple, cast
 
 from jetbridge.api import shortages
 from jetbridge.api.admin_commands import hide_admin_commands
@@ -14,6 +16,7 @@ from jetbridge.api.advice import Advice, advice
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
 from jetbridge.api.host_names import hidden_hosts, redact_hosts
+from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.db import request_specs
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model import states
@@ -26,9 +29,22 @@ from jetbridge.model.time_limit import format_duration
 from jetbridge.model.workflow import CONFINED_BY_QUOTA, Action
 from jetbridge.rpc.replies import MoveCheck
 from jetbridge.sentences import Sentence, remedies
+from jetbridge.sentences.template import Value
 from jetbridge.steps import waiting
 
 logger = logging.getLogger(__name__)
+
+
+ELSEWHERE = "elsewhere"
+"""The alternative of a start that neither the request nor the server's property keeps on its host."""
+WITHOUT_GPUS = "without_gpus"
+
+
+class _Remedy(NamedTuple):
+    """One way on: its words in the message, and its fields if the sentence can advise it too."""
+
+    text: str | None
+    fields: Mapping[str, Value | None] = {}
 
 
 @dataclass(frozen=True)
@@ -41,47 +57,41 @@ class Misfit:
     shortage: Sentence
     advice: Advice
     confined_by_quota: bool
-    # The action's handler adds these, after it has tried them.
+    alternatives: frozenset[str]  # those that would start now
+    # The action's handler adds these.
     confinement: str | None = None  # why a start tries only the server's own host
-    fits_elsewhere: bool = False  # if neither the request nor the server's property kept it there
-    fits_without_gpus: bool = False
     flavor_in_place: str | None = None  # the ID of a resize's flavor, if ``change-flavor`` would accept it
 
-    def message(self) -> str:
-        uuid, transition = self.server.uuid, self.action.workflow.transition
+    def words(self) -> tuple[str, Sentence]:
+        """Return the message, which has all remedies, and the sentence, which has the best."""
+        transition = self.action.workflow.transition
         assert transition is not None
-        parts: list[str | None] = [f"Cannot '{transition.name}' instance {uuid}."]
+        parts: list[str | None] = [f"Cannot '{transition.name}' instance {self.server.uuid}."]
         if self.confined_by_quota:
             parts.append(CONFINED_BY_QUOTA)
         parts += [f"{self.verdict.rstrip('.')}.", self.advice.text, self.confinement]
-        if command := self._command_with_duration():
-            parts.append(f"It can start now if you need it for at most {self.shortage.fields['duration']}: {command}.")
-        if self.fits_elsewhere:
-            parts.append(f"Another host has room. To start it there: {self._commands_to_move()}.")
-        if self.fits_without_gpus:
-            parts.append(remedies.advice("start_without_gpus", uuid))
-        if self.flavor_in_place is not None:
-            parts.append(
-                f"To change its flavor without a copy: `jetbridge change-flavor {uuid} {self.flavor_in_place}`."
-            )
-        return " ".join(filter(None, parts))
+        ways, sentence = list(self._remedies()), self.shortage
+        for way in reversed(ways):
+            sentence = sentence.with_fields(**way.fields)
+        return " ".join(filter(None, [*parts, *(way.text for way in ways)])), sentence
 
-    def sentence(self) -> Sentence:
-        """Return the shortage with the best remedy. Each of these cases replaces the remedy of those before it."""
-        sentence = self.shortage
-        if self.fits_without_gpus:
-            sentence = sentence.with_fields(remedy="start_without_gpus")
-        if sentence.family == "busy" and self.advice.max_wait_seconds and not self.action.runs_job:
-            sentence = sentence.with_fields(
-                remedy="queue",
-                wait=format_duration(self.advice.max_wait_seconds),
-                without_gpus=self.action.without_gpus,
-            )
-        if self._command_with_duration():
-            sentence = sentence.with_fields(remedy="job_for" if self.action.runs_job else "start_for")
-        if sentence.family == "busy" and self.advice.holder:
-            sentence = sentence.with_fields(remedy="free_own", holder=self.advice.holder, owner=self.advice.owner)
-        return sentence
+    def _remedies(self) -> Iterator[_Remedy]:
+        """Yield what would work, the best first. The advice has the words about holders and the queue."""
+        uuid, action, is_busy = self.server.uuid, self.action, self.shortage.family == "busy"
+        if is_busy and self.advice.holder:
+            yield _Remedy(None, {"remedy": "free_own", "holder": self.advice.holder, "owner": self.advice.owner})
+        if command := self._command_with_duration():
+            text = f"It can start now if you need it for at most {self.shortage.fields['duration']}: {command}."
+            yield _Remedy(text, {"remedy": "job_for" if action.runs_job else "start_for"})
+        if is_busy and self.advice.max_wait_seconds and not action.runs_job:
+            wait = format_duration(self.advice.max_wait_seconds)
+            yield _Remedy(None, {"remedy": "queue", "wait": wait, "without_gpus": action.without_gpus})
+        if ELSEWHERE in self.alternatives:
+            yield _Remedy(f"Another host has room. To start it there: {self._commands_to_move()}.")
+        if WITHOUT_GPUS in self.alternatives:
+            yield _Remedy(remedies.advice("start_without_gpus", uuid), {"remedy": "start_without_gpus"})
+        if flavor := self.flavor_in_place:
+            yield _Remedy(f"To change its flavor without a copy: `jetbridge change-flavor {uuid} {flavor}`.")
 
     @property
     def _unshelves(self) -> bool:
@@ -106,9 +116,9 @@ class Misfit:
 
 class DoesNotFit(Conflict):
     def __init__(self, misfit: Misfit) -> None:
-        super().__init__(misfit.message())
+        message, self.sentence = misfit.words()
+        super().__init__(message)
         self.misfit = misfit
-        self.sentence = misfit.sentence()
 
     @property
     def code(self) -> str:
@@ -120,47 +130,50 @@ def fits_now(call: Call, server: Server, action: Action, spec: RequestSpec) -> b
     return _check(call, server, action, spec, may_wait=False)["refusal"] is None
 
 
-def require_fit(call: Call, server: Server, action: Action, spec: RequestSpec, *, may_wait: bool | None = None) -> None:
+def require_fit(
+    call: Call,
+    server: Server,
+    action: Action,
+    spec: RequestSpec,
+    *,
+    may_wait: bool | None = None,
+    alternatives: Mapping[str, RequestSpec] | None = None,
+) -> None:
     """Raise ``DoesNotFit`` if the scheduler would refuse the workflow now. If it cannot tell, the workflow decides.
 
     A request that ``may_wait`` is refused only if it fits no empty host. By default, the flavor says whether it does.
+    After a refusal, the scheduler also tries the ``alternatives``.
     """
     context, workflow = call.context, action.workflow
     if may_wait is None:
         with call.services.database.read() as conn:
             may_wait = waiting.granted_seconds(conn, spec.full_flavor, None, call.services.settings) > 0
-    reply = _check(call, server, action, spec, may_wait=may_wait and workflow.may_wait)
+    others = {name: request_specs.to_json(other) for name, other in (alternatives or {}).items()}
+    reply = _check(call, server, action, spec, may_wait=may_wait and workflow.may_wait, alternatives=others)
     if (refusal := reply["refusal"]) is None:
         return
     # This is the text that a failed build stores as its fault. It quotes Placement, agents and filters of other packages.
     with call.services.database.read() as conn:
         verdict = hide_admin_commands(context, redact_hosts(hidden_hosts(conn, context, [refusal]), refusal))
-    excluded, how_to_wait = _excluded_hosts(server, action), _how_to_wait(server, action, spec)
+        names = DeviceNames.read(conn)
+    tried, how_to_wait = reply["advice"], _how_to_wait(server, action, spec)
     user_name = call.authenticator.user_name
-    told = advice(call.services, context, spec, reply["rules"], user_name, excluded=excluded, how_to_wait=how_to_wait)
-    (shortage,) = shortages.find(call.services, context, [spec], excluded)
-    shortage = (shortage or shortages.NO_ROOM).with_fields(server=name_in_commands(server, context.project))
+    told = advice(call.services, context, spec, tried["rules"], tried["remedies"], user_name, how_to_wait)
+    shortage = shortages.named(tried["shortage"], spec, names) if tried["shortage"] else shortages.NO_ROOM
+    shortage = shortage.with_fields(server=name_in_commands(server, context.project))
     confined_by_quota = action.needs.quota is Quota.SECOND_HOST_OR_STAY and spec.force_host is not None
-    raise DoesNotFit(Misfit(server, action, verdict, shortage, told, confined_by_quota))
+    fitting = frozenset(tried["alternatives"])
+    raise DoesNotFit(Misfit(server, action, verdict, shortage, told, confined_by_quota, fitting))
 
 
-def _check(call: Call, server: Server, action: Action, spec: RequestSpec, *, may_wait: bool) -> MoveCheck:
-    payload = {
-        "server_uuid": server.uuid,
-        "spec": request_specs.to_json(spec),
-        "exclude_hosts": _excluded_hosts(server, action),
-        "may_wait": may_wait,
-    }
+def _check(call: Call, server: Server, action: Action, spec: RequestSpec, **question: Any) -> MoveCheck:
+    excluded = [server.host] if server.host and not action.workflow.may_stay else []
+    payload = {"server_uuid": server.uuid, "spec": request_specs.to_json(spec), "exclude_hosts": excluded, **question}
     try:
-        reply = call.services.bus.call(call.context, "scheduler", "check_move", payload, source=SOURCE)
+        return cast(MoveCheck, call.services.bus.call(call.context, "scheduler", "check_move", payload, source=SOURCE))
     except JetbridgeError as error:
         logger.warning("[%s] Could not check whether server %s fits: %s", call.context.request_id, server.uuid, error)
-        return {"refusal": None, "rules": []}
-    return {"refusal": reply["refusal"], "rules": reply["rules"]}
-
-
-def _excluded_hosts(server: Server, action: Action) -> list[str]:
-    return [server.host] if server.host and not action.workflow.may_stay else []
+        return {"refusal": None}
 
 
 def _how_to_wait(server: Server, action: Action, spec: RequestSpec) -> str | None:

@@ -19,7 +19,7 @@ from jetbridge.api.agents import send_operations
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_durations
 from jetbridge.api.compute.action_arguments import parse_argument
-from jetbridge.api.compute.fit_check import DoesNotFit, fits_now, require_fit
+from jetbridge.api.compute.fit_check import ELSEWHERE, WITHOUT_GPUS, DoesNotFit, require_fit
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.config.settings import Settings
 from jetbridge.db import compute_nodes, services
@@ -164,19 +164,16 @@ def check_start(
             return
         spec = spec_with(_within_quota(call, conn, server, action, stay=stay), server.flavor)
         spec = replace(spec, stated_seconds=server_durations.of_start(server, action, duration))
+        alternatives = _alternatives(conn, server, action, spec, call.services.settings)
     try:
-        require_fit(call, server, action, spec, may_wait=seconds > 0)
+        require_fit(call, server, action, spec, may_wait=seconds > 0, alternatives=alternatives)
     except DoesNotFit as error:
+        fitting = error.misfit.alternatives
         with call.services.database.read() as conn:
             confined = confinement(conn, server, call.services.settings, stay=stay)
-        asks_for_devices = not (action.without_gpus or action.runs_job) and spec.pins_memory
-        misfit = replace(
-            error.misfit,
-            confinement=confined,
-            fits_elsewhere=confined is not None and not action.runs_job and _fits_elsewhere(call, server, action),
-            fits_without_gpus=asks_for_devices and _starts_without_gpus(call, server.uuid),
-        )
-        raise DoesNotFit(misfit) from None
+            if WITHOUT_GPUS in fitting and not _may_start_without_gpus(call, conn, server.uuid):
+                fitting -= {WITHOUT_GPUS}
+        raise DoesNotFit(replace(error.misfit, confinement=confined, alternatives=fitting)) from None
 
 
 def _within_quota(call: Call, conn: Connection, server: Server, action: Action, *, stay: bool = False) -> RequestSpec:
@@ -194,22 +191,30 @@ def confinement(conn: Connection, server: Server, settings: Settings, *, stay: b
     return f"The server can start only on its own host, because {reason}."
 
 
-def _fits_elsewhere(call: Call, server: Server, action: Action) -> bool:
-    """Return whether the owner can start the server elsewhere now, if only the request or its property keeps it."""
-    unconfined = replace(server, metadata={key: value for key, value in server.metadata.items() if key != STAY_KEY})
-    with call.services.database.read() as conn:
-        spec = turns.start_spec(conn, unconfined, call.services.settings, without_gpus=action.without_gpus)
-    return spec.force_host is None and fits_now(call, server, action, spec)
+def _alternatives(
+    conn: Connection, server: Server, action: Action, spec: RequestSpec, settings: Settings
+) -> dict[str, RequestSpec]:
+    """Return the other starts that the owner could ask for, if this one is refused."""
+    others: dict[str, RequestSpec] = {}
+    if action.runs_job:
+        return others
+    if spec.force_host is not None:
+        free = replace(server, metadata={key: value for key, value in server.metadata.items() if key != STAY_KEY})
+        anywhere = turns.start_spec(conn, free, settings, without_gpus=action.without_gpus)
+        if anywhere.force_host is None:
+            others[ELSEWHERE] = anywhere
+    if spec.pins_memory and not action.without_gpus:
+        others[WITHOUT_GPUS] = turns.start_spec(conn, server, settings, without_gpus=True)
+    return others
 
 
-def _starts_without_gpus(call: Call, server_id: str) -> bool:
+def _may_start_without_gpus(call: Call, conn: Connection, server_id: str) -> bool:
     try:
-        with call.services.database.read() as conn:
-            server, action, _ = admit(call, conn, server_id, "start-without-gpus")
-            spec = _within_quota(call, conn, server, action)
+        server, action, _ = admit(call, conn, server_id, "start-without-gpus")
+        _within_quota(call, conn, server, action)
     except JetbridgeError:
         return False
-    return fits_now(call, server, action, spec)
+    return True
 
 
 def start(call: Call, server_id: str, argument: Any) -> Response:

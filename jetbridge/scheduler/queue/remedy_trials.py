@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from jetbridge.db import request_specs
@@ -22,16 +23,22 @@ def try_remedies(reader: StateReader, context: RequestContext, payload: payloads
     """Run the queue's policy once for each trial. Records nothing."""
     spec = request_specs.from_json(payload["spec"])
     view = reader.read([spec], payload["exclude_hosts"])
-    states = (_without(view.state, each) for each in payload["trials"])
+    trials = payload["trials"]
+
+    def starts(released: Collection[str] = (), shelved: Collection[str] = ()) -> bool:
+        state = _without(view.state, frozenset(released), frozenset(shelved))
+        return _starts(view._replace(state=state), spec)
+
+    is_blocked = bool(trials["released"]) and not starts()  # else no holder is in the way any more
     return {
-        "starts": [_starts(view._replace(state=state), spec) for state in states],
+        "released": [uuid for uuid in trials["released"] if is_blocked and starts(released=[uuid])],
+        "shelved": [uuid for uuid in trials["shelved"] if is_blocked and starts(shelved=[uuid])],
         "can_wait": Guard(view, [spec]).can_ever_fit(spec),
     }
 
 
-def _without(state: State, freed: payloads.Freed) -> State:
+def _without(state: State, released: frozenset[str], shelved: frozenset[str]) -> State:
     """Return the state after the servers have given up their resources. A released one keeps its disks and drives."""
-    released, shelved = frozenset(freed["released"]), frozenset(freed["shelved"])
     leaving = [each for each in state.holders if each.server in released | shelved]
 
     def vacated(host: Host) -> Host:
