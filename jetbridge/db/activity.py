@@ -9,15 +9,18 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.tables import instance_actions, instance_actions_events, instance_faults, instances, spans
+from jetbridge.model import failure
 from jetbridge.model.workflow import WAIT_EVENT
 from jetbridge.views.states import RequestOutcome
 
-RUNNING, SUCCEEDED, FAILED = "running", "succeeded", "failed"
+RUNNING, SUCCEEDED, FAILED, CANCELLED = "running", "succeeded", "failed", "cancelled"
 
 _a, _i, _s = instance_actions.c, instances.c, spans.c
 _OUTCOME = sa.case(
     (_a.finish_time.is_(None), RUNNING),
     (sa.and_(_a.action == "create", _i.launched_at.is_not(None)), SUCCEEDED),  # possibly on a second host
+    (_a.failure == failure.CANCELLED, CANCELLED),
+    (sa.and_(_a.action == "create", _a.failure.is_(None), _a.message.is_(None)), CANCELLED),  # by a delete
     (sa.or_(_a.action == "create", _a.failure.is_not(None)), FAILED),
     else_=SUCCEEDED,
 )

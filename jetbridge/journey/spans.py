@@ -21,7 +21,7 @@ from opentelemetry import trace
 from opentelemetry.trace import NoOpTracer, Span, SpanKind, Status, StatusCode, Tracer
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import JetbridgeError, WaitsForDevices
 from jetbridge.journey import attributes as span_attributes
 from jetbridge.model.events import EventSink, HopEvent, HopKind, no_events
 
@@ -81,7 +81,9 @@ class HopSpan:
         self, kind: type[BaseException] | None, error: BaseException | None, traceback: TracebackType | None
     ) -> None:
         otel_context.detach(self._token)
-        if error is not None:
+        if isinstance(error, WaitsForDevices):  # the request goes on
+            self.attributes["outcome"] = "queued"
+        elif error is not None:
             self.fail(error.code if isinstance(error, JetbridgeError) else type(error).__name__, str(error))
         self.end()
 

@@ -9,11 +9,14 @@ from jetbridge.model.workflow import Details, Workflow
 
 OTHER_FAILURE = "failed.other"
 NO_ROOM = "failed.no_room"
+CANCELLED = "queue.cancelled"
+EXPIRED = "queue.expired"
+BY_RESTORE = "failed.restore"
 RESTORED = "DatabaseRestored"
 """The ``error_code`` of an operation that a restore has cancelled."""
 
 _BY_ERROR = (
-    (errors.WaitEnded, "queue.expired"),
+    (errors.WaitEnded, EXPIRED),
     (errors.DeviceIdentityMismatch, "failed.device"),
     (errors.DisksMissing, "failed.disks"),
     ((errors.HypervisorError, errors.MaxRetriesExceeded, errors.PciDeviceDetachFailed), "failed.host"),
@@ -25,9 +28,9 @@ _BY_ERROR = (
 def failure_code(workflow: Workflow, details: Details) -> str:
     """Return the code of the sentence about an operation that has failed."""
     if details.error_code == RESTORED:
-        return "failed.restore"
+        return BY_RESTORE
     if details.cancelled:
-        return "queue.cancelled"
+        return CANCELLED
     error_class = getattr(errors, details.error_code or "", Exception)
     code = next((code for classes, code in _BY_ERROR if issubclass(error_class, classes)), OTHER_FAILURE)
     return _cause_of_refusal(workflow, details) if code == NO_ROOM else code

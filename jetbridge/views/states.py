@@ -44,7 +44,7 @@ JobStateName = Literal["queued", "starting", "running", "succeeded", "failed", "
 CopyState = Literal["waiting", "running", "volumes"]
 QueueState = Literal["waiting", "starting"]
 RequestState = Literal["running", "answered", "accepted", "unknown"]
-RequestOutcome = Literal["running", "succeeded", "failed"]
+RequestOutcome = Literal["running", "succeeded", "failed", "cancelled"]
 
 # Guests
 

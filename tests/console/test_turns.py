@@ -158,7 +158,7 @@ def test_a_journey_shows_the_wait_and_continues_when_the_gpu_is_free(page, cloud
     cloud.act(holder, "os-stop")
     expect(page.locator(".heading .badge")).to_have_text("Succeeded")
     steps = open_journey(page, cloud, "Create next").locator(".title")
-    expect(steps).to_contain_text(["Refused", "Serve the queue", "Leave the queue", "Start the guest"])
+    expect(steps).to_contain_text(["Join the queue", "Serve the queue", "Leave the queue", "Start the guest"])
     check_layout(page, "journey-waited")
 
 

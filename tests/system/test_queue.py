@@ -92,6 +92,21 @@ def test_a_waiting_create_shows_in_the_metrics_its_events_and_its_journey(queue)
     assert [step for step in ("serve_queue", "select_destinations", "claim") if step not in journey] == []
 
 
+@pytest.mark.parametrize("ending", ["cancel", "delete"])
+def test_the_journey_of_a_cancelled_wait_says_cancelled(queue, ending):
+    queue.run("two")
+    server = queue.join("wait-one")
+    if ending == "cancel":
+        queue.ok("DELETE", f"{QUEUE}/{server}")
+        queue.cloud.until(lambda: queue.status(server) == "ERROR", "the build has ended")
+    else:
+        queue.remove(server)
+    journey = queue.ok("GET", f"/jetbridge/v1/console/journeys/{server}")
+    assert (journey["outcome"], journey["failure"]) == ("cancelled", None)
+    assert "Join the queue" in [hop["title"] for hop in journey["hops"]]
+    assert "No valid host" not in json.dumps(journey)
+
+
 def test_a_wait_for_memory_does_not_blame_the_devices(queue):
     queue.cloud.flavor("large", gpus(1) | WAIT | limit("8h"), id="large", ram=200_000)
     holder = queue.run("large")

@@ -154,6 +154,7 @@ WORKFLOW_STEPS = {
 """The title and explanation of a span, keyed by the step of ``model.workflow`` that a message starts."""
 
 RETURNED_BUILD = ("Return the failed build", "The host has undone its changes. The conductor tries another host or marks the server as failed.")  # fmt: skip
+JOINED_QUEUE = ("Join the queue", "No host has room now, so the scheduler lets the request wait.")
 LEFT_QUEUE = ("Leave the queue", "The wait has ended, and the scheduler hands the request back to the conductor.")
 
 DEVICE_KEYS = ("pci_passthrough:alias", "resources", PROFILE)
@@ -194,6 +195,8 @@ def describe(span: Span) -> tuple[str, str]:
     service = service_of(span.target)
     if _returns_build(span):
         return RETURNED_BUILD
+    if span.essentials.get("outcome") == "queued":
+        return JOINED_QUEUE
     if _leaves_queue(span):
         return LEFT_QUEUE
     known = (
@@ -275,7 +278,7 @@ def cause_of(trace: Sequence[Step]) -> int | None:
         )
         return max(next(rollback, len(trace)) - 1, 0) if trace else None
     resumed = max((index for index, step in enumerate(trace) if _leaves_queue(step.span)), default=0)
-    failed = [index for index in failed if index >= resumed] or failed  # ignore the refusal that queued the request
+    failed = [index for index in failed if index >= resumed] or failed  # ignore the attempts before a wait
     cause = failed[0]
     for index in failed[1:]:  # errors propagate to parent spans, so take the innermost
         if trace[cause].span.error and trace[index].span.parent_id == trace[cause].span.span_id:

@@ -79,7 +79,9 @@ def journey(services: ApiServices, server: Server, request_id: str | None) -> Ex
 def _facts(conn: Connection, server: Server, request: ServerRequest, later: Sequence[ServerRequest]) -> Facts:
     # The stored spec is that of the last change of flavor that took effect.
     changes_flavor = ("resize", "revertResize", "changeFlavor")
-    resized_later = any(each.action in changes_flavor and each.outcome != activity.FAILED for each in later)
+    resized_later = any(
+        each.action in changes_flavor and each.outcome in (activity.RUNNING, activity.SUCCEEDED) for each in later
+    )
     resize_not_applied = request.action == "resize" and request.outcome != activity.SUCCEEDED
     return Facts(
         server=server,
@@ -106,4 +108,4 @@ def _reason(conn: Connection, request: ServerRequest) -> str:
     _, events = actions.get(conn, request.server, request.request_id)
     details = next((event.details for event in reversed(events) if event.details), None)
     fault = faults.latest(conn, [request.server]).get(request.server)
-    return details or (fault and (fault.details or fault.message)) or "The request was cancelled."
+    return details or (fault and (fault.details or fault.message)) or "The request has failed."

@@ -146,10 +146,10 @@ class Metrics:
     def _count_boots(self, conn: Connection, now: datetime) -> None:
         boots = activity.boots_since(conn, max(self._started, self._scraped - OVERLAP))
         new = {boot.server: boot for boot in boots if boot.server not in self._counted_boots}.values()
-        groups = verdicts.groups_by_server(conn, [boot.server for boot in new if boot.outcome == activity.FAILED])
+        groups = verdicts.groups_by_server(conn, [boot.server for boot in new if boot.outcome != activity.SUCCEEDED])
         for boot in new:
             outcome, rule = "active", ""
-            if boot.outcome == activity.FAILED:
+            if boot.outcome != activity.SUCCEEDED:
                 rule = refusing_rule(groups[boot.server])
                 outcome = "refused" if rule else "failed"
             self._boots.labels(outcome, rule).inc()

@@ -685,7 +685,7 @@ type ExplainedJourney = {
   server_name: string;
   started_at: string;
   finished_at: string | null;
-  outcome: "running" | "succeeded" | "failed";
+  outcome: "running" | "succeeded" | "failed" | "cancelled";
   models: string[];
   hops: HopView[];
   failure: JourneyFailure | null;
@@ -2127,7 +2127,7 @@ type ServerRequestView = {
   server_name: string;
   started_at: string;
   finished_at: string | null;
-  outcome: "running" | "succeeded" | "failed";
+  outcome: "running" | "succeeded" | "failed" | "cancelled";
 };
 
 type ServerResult = {

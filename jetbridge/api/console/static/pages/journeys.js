@@ -9,7 +9,7 @@ import { elapsed, time, words } from "../lib/format.js";
 
 /** @param {ServerRequestView} request */
 export const outcomeBadge = ({ outcome }) =>
-  badge(words(outcome), outcome === "failed" ? "bad" : outcome === "running" ? "info" : "good");
+  badge(words(outcome), outcome === "failed" ? "bad" : outcome === "succeeded" ? "good" : "info");
 
 /** @param {ServerRequestView} request */
 export const titleOf = (request) => `${words(request.action)} ${request.server_name}`;
