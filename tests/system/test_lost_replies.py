@@ -1,6 +1,7 @@
 """A command whose change was accepted goes on when the reply is lost. It never reports that as a refusal."""
 
 import json
+from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import urlsplit
 
 import pytest
@@ -96,16 +97,30 @@ def test_an_unknown_outcome_has_another_code_than_a_refusal(site, proxy, monkeyp
         assert "may have been carried out" in output.err
 
 
-def test_only_its_sender_finds_a_request_and_a_repeated_key_gets_another_id(site):
-    def dismiss():
+def test_only_its_sender_finds_a_request_and_another_request_with_its_key_gets_another_id(site):
+    def dismiss(query):
         headers = {"Jetbridge-Request-Key": "mine"}
-        reply = site.send("POST", "/jetbridge/v1/notices/dismiss", {"ids": [1]}, "ana", headers=headers)
+        reply = site.send("POST", f"/jetbridge/v1/notices/dismiss{query}", {"ids": [1]}, "ana", headers=headers)
         return reply.headers["x-openstack-request-id"]
 
-    first, second = dismiss(), dismiss()
+    first, second = dismiss(""), dismiss("?other")
     outcomes = {user: site.ok("GET", "/jetbridge/v1/requests/mine", user=user) for user in ("ana", "ali", "admin")}
     assert first != second == outcomes["ana"]["request_id"]
     assert [each["state"] for each in outcomes.values()] == ["answered", "unknown", "unknown"]
+
+
+def test_a_repeated_request_is_carried_out_once_unless_it_has_failed(site):
+    def create(user="ana", size=1):
+        headers = {"Jetbridge-Request-Key": "repeated"}
+        return site.send("POST", "/volume/v3/volumes", {"volume": {"size": size}}, user, headers=headers)
+
+    assert create(size=0).status_code == 400
+    with ThreadPoolExecutor(4) as pool:
+        repeats = [*pool.map(create, ["ana"] * 4), create()]
+    assert {(reply.status_code, reply.headers["content-type"]) for reply in repeats} == {(202, "application/json")}
+    (volume,) = {reply.json()["volume"]["id"] for reply in repeats}
+    assert [each["id"] for each in site.ok("GET", "/volume/v3/volumes", user="ana")["volumes"]] == [volume]
+    assert create("ali").json()["volume"]["id"] != volume
 
 
 def test_the_oldest_replies_are_forgotten_first():

@@ -20,6 +20,8 @@ def show(key: str, request: Request, call: ComputeCall) -> RequestOutcome:
 
     The API's process keeps a reply for up to 15 minutes. After that or a restart, only a request in a server's history
     is found, as ``accepted``. An ``unknown`` request of another kind may have been carried out.
+
+    While a successful reply is kept, a request with the same key, method and URL gets it, and is not carried out.
     """
     replies: RecentReplies = request.app.state.replies
     outcome = RequestOutcome(state="unknown", request_id=None, status=None, body=None, server_id=None)

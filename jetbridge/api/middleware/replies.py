@@ -2,6 +2,8 @@
 
 Replies can hold secrets, so they stay in this process's memory. A request that changes a server can still be found
 after a restart, because its ID begins with a hash of the key.
+
+A browser sends a request again by itself when a reused connection breaks. So a repeated request gets the kept reply.
 """
 
 from __future__ import annotations
@@ -11,7 +13,9 @@ import time
 import uuid
 from collections import OrderedDict
 from dataclasses import dataclass, field
+from http import HTTPStatus
 
+import anyio
 from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
@@ -22,6 +26,7 @@ KEEP_SECONDS = 900.0
 MAX_BYTES = 32 << 20
 """Of all replies. The oldest are forgotten first."""
 _ENTRY_BYTES = 1024
+_POLL_SECONDS = 0.05
 _HASHED_CHARACTERS = len("req-00000000-0000-0000-0000-")
 
 
@@ -48,6 +53,9 @@ class Reply:
     request_id: str
     status: int | None = None
     body: bytes = b""
+    headers: tuple[tuple[bytes, bytes], ...] = ()
+    target: int = 0
+    """A hash of the request's method, path and query."""
     stored_at: float = field(default_factory=time.monotonic)
 
     @property
@@ -90,24 +98,43 @@ class KeepReplies:
         self._replies = replies
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        if not _key_of(scope) or scope["state"]["principal"] is ANONYMOUS:
+        key = _key_of(scope)
+        if not key or scope["state"]["principal"] is ANONYMOUS:
             await self.app(scope, receive, send)
             return
-        user, request_id = scope["state"]["context"].user, scope["state"]["request_id"]
+        user = scope["state"]["context"].user
+        target = hash((scope["method"], scope["path"], scope["query_string"]))
+        if earlier := await self._earlier_success(user, key, target):
+            await send({"type": "http.response.start", "status": earlier.status, "headers": list(earlier.headers)})
+            await send({"type": "http.response.body", "body": earlier.body})
+        else:
+            await self._run_and_keep(user, target, scope, receive, send)
+
+    async def _earlier_success(self, user: str, key: str, target: int) -> Reply | None:
+        """Wait for the end of the same request. One that has failed may be tried again."""
+        while (reply := self._replies.find(user, key)) and reply.target == target:
+            if reply.status is not None:
+                return reply if reply.status < HTTPStatus.BAD_REQUEST else None
+            await anyio.sleep(_POLL_SECONDS)
+        return None
+
+    async def _run_and_keep(self, user: str, target: int, scope: Scope, receive: Receive, send: Send) -> None:
+        request_id = scope["state"]["request_id"]
         status, body, is_complete = 0, b"", False
+        headers: tuple[tuple[bytes, bytes], ...] = ()
 
         async def keep_and_send(message: Message) -> None:
-            nonlocal status, body, is_complete
+            nonlocal status, headers, body, is_complete
             if message["type"] == "http.response.start":
-                status = message["status"]
+                status, headers = message["status"], tuple(message.get("headers", ()))
             else:
                 body += message.get("body", b"")
                 is_complete = not message.get("more_body")
             if is_complete:
-                self._replies.store(user, Reply(request_id, status, body))
+                self._replies.store(user, Reply(request_id, status, body, headers, target))
             await send(message)
 
-        self._replies.store(user, Reply(request_id))
+        self._replies.store(user, Reply(request_id, target=target))
         try:
             await self.app(scope, receive, keep_and_send)
         finally:

@@ -1,11 +1,13 @@
 // Starts the console: signs in, draws the navigation and shows the page that the URL names.
 
+import { setAside } from "./components/drafts.js";
 import { icon } from "./components/icons.js";
 import { failure } from "./components/live.js";
 import { bellAndBanner } from "./components/notices.js";
 import { sections } from "./components/sections.js";
+import { signOutOrExplain } from "./components/sign-out.js";
 import { button, empty, heading, link, toasts } from "./components/ui.js";
-import { CONSOLE, get, session, signOut } from "./lib/api.js";
+import { CONSOLE, get, keepOnlyToken, session } from "./lib/api.js";
 import { fill, h } from "./lib/dom.js";
 import { current, href } from "./lib/route.js";
 
@@ -46,6 +48,8 @@ let visit = new AbortController();
 let signedIn = new AbortController();
 let shownPath = "";
 let signingIn = false;
+/** The page with unsent input that the sign-in form has replaced. @type {{hash: string, reopen: () => void} | undefined} */
+let interrupted;
 
 /** @param {string | undefined} selected */
 function drawNavigation(selected) {
@@ -119,31 +123,45 @@ function header(authenticated, bell) {
       h("a", { href: href(["account"]), "aria-label": "Your account", title: "Your account" }, icon("key")),
       h("a", { href: "/ui/manual/index.md", target: "_blank", "aria-label": "Manual", title: "Manual" }, icon("help")),
       tool("theme", "Switch between light and dark", switchTheme),
-      authenticated && tool("exit", "Sign out", signOut),
+      authenticated && tool("exit", "Sign out", signOutOrExplain),
     ),
   );
 }
 
 async function start() {
-  Object.assign(session, await get(`${CONSOLE}/session`));
+  const present = await get(`${CONSOLE}/session`);
+  if (session.user_id && (present.user_id !== session.user_id || present.project_id !== session.project_id)) {
+    keepOnlyToken();
+    return location.reload(); // so that nothing of the earlier user stays in memory
+  }
+  Object.assign(session, present);
   signedIn = new AbortController();
   const [bell, banner] = bellAndBanner(signedIn.signal);
   fill(document.body, header((await config).auth_strategy !== "none", bell), banner, main, toasts);
   signingIn = false;
-  showPage();
+  if (interrupted?.hash === location.hash) {
+    interrupted.reopen();
+    document.title = `${main.querySelector("h1")?.textContent} · Jetbridge`;
+    dispatchEvent(new Event("signed-in"));
+  } else showPage();
+  interrupted = undefined;
 }
 
 const invitation = () => current().segments[0] === "invitation" && current().segments[1];
 
 /** Shows the sign-in form, or the invitation that the URL holds. */
 async function showSignIn() {
+  const reopen = !signingIn && !invitation() && setAside(main);
+  interrupted = reopen ? { hash: location.hash, reopen } : undefined;
   signingIn = true;
   signedIn.abort();
-  visit.abort();
-  fill(main);
+  if (!interrupted) {
+    visit.abort();
+    fill(main);
+  }
   const { invitationPage, signInPage } = await import("./pages/sign-in.js");
   const secret = invitation();
-  fill(document.body, secret ? invitationPage(secret, start) : signInPage((await config).auth_strategy, start));
+  fill(document.body, secret ? invitationPage(secret, start) : signInPage((await config).auth_strategy, start), toasts);
   document.querySelector("input")?.focus();
 }
 

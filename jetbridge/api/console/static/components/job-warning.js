@@ -2,19 +2,29 @@
 
 import { can, get, OURS, url } from "../lib/api.js";
 import { near } from "../lib/format.js";
+import { currentWarning } from "./rechecks.js";
 import { notice } from "./ui.js";
 
-/** Reads the job now, because the page may be minutes old. @param {string} id the server's */
-export async function jobWarning(id, effect = "This ends the job.") {
-  if (!can("jetbridge:servers:show")) return undefined;
+/** @param {string} id the server's */
+async function openJob(id) {
   /** @type {ServerResult | undefined} */
   const shown = await get(url(OURS, "servers", id)).catch(() => undefined);
   const job = shown?.server.job;
   if (!shown || !job || job.ended) return undefined;
-  const { name } = shown.server;
-  if (job.state === "queued") return notice("warn", `Server ${name} has a job that waits for its turn`, effect);
-  return notice("warn", `Server ${name} runs a job`, [
-    job.started_at && ["It began ", near(job.started_at, { before: "on " }), ". "],
-    effect,
-  ]);
+  return { name: shown.server.name, id: job.id, waits: job.state === "queued", started_at: job.started_at };
+}
+
+/** Reads the job now, because the page may be minutes old. @param {string} id the server's */
+export async function jobWarning(id, effect = "This ends the job.") {
+  if (!can("jetbridge:servers:show")) return undefined;
+  return currentWarning(
+    () => openJob(id),
+    ({ name, waits, started_at }) =>
+      waits
+        ? notice("warn", `Server ${name} has a job that waits for its turn`, effect)
+        : notice("warn", `Server ${name} runs a job`, [
+            started_at && ["It began ", near(started_at, { before: "on " }), ". "],
+            effect,
+          ]),
+  );
 }

@@ -2,6 +2,7 @@
 
 import { ApiError } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
+import { EDITED } from "./drafts.js";
 import { button, link, notice } from "./ui.js";
 
 /** Reloads every region of the page, after a change. */
@@ -32,6 +33,7 @@ export function failure(error, retry) {
 }
 
 /**
+ * It is not drawn again while it holds a form with unsent input.
  * @template Data
  * @param {AbortSignal} signal
  * @param {() => Promise<Data>} load
@@ -61,16 +63,20 @@ export function live(signal, load, render, interval = () => 10) {
       const data = await load();
       if (outdated()) return;
       const text = JSON.stringify(data);
-      if (text !== shown) fill(content, render(data));
-      shown = text;
+      if (text !== shown && !content.querySelector(EDITED)) {
+        fill(content, render(data));
+        shown = text;
+      }
       fill(problem);
       schedule(interval(data));
     } catch (error) {
       if (outdated()) return;
+      if (error instanceof ApiError && error.status === 401)
+        return addEventListener("signed-in", refresh, { once: true, signal });
       const refused = error instanceof ApiError && error.status >= 400 && error.status < 500;
       if (refused) shown = "";
       else schedule(10); // during an outage the last data stays visible below the error
-      if (!shown) fill(content);
+      if (!shown && !content.querySelector(EDITED)) fill(content);
       fill(problem, failure(error, refresh));
       if (!(error instanceof ApiError)) reportError(error);
     }

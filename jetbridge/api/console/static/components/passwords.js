@@ -24,7 +24,7 @@ let suggested = "";
 /** An input that shows a random password. @param {string} name */
 export function suggestedPassword(name) {
   suggested = [4, 4, 4].map(randomText).join("-");
-  return h("input", { name, value: suggested, autocomplete: "off", spellcheck: "false" });
+  return h("input", { name, value: suggested, autocomplete: "off", spellcheck: "false", "data-secret": true });
 }
 
 /** @param {string} owner */

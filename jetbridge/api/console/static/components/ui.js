@@ -20,9 +20,31 @@ export const link = (label, segments, query) => h("a", { href: href(segments, qu
 /** @param {Child} label @param {string} page its path in the manual */
 export const manualLink = (label, page) => h("a", { href: `/ui/manual/${page}`, target: "_blank" }, label);
 
-/** @param {Child} label @param {() => unknown} click */
-export const button = (label, click, kind = "") =>
-  h("button", { type: "button", class: `button ${kind}`, on: { click } }, label);
+/** It ignores clicks while the promise of an earlier one is open. @param {Child} label @param {() => unknown} click */
+export function button(label, click, kind = "") {
+  const element = h("button", { type: "button", class: `button ${kind}` }, label);
+  element.addEventListener("click", async () => {
+    if (element.ariaDisabled) return;
+    element.ariaDisabled = "true";
+    try {
+      await click();
+    } finally {
+      element.ariaDisabled = null;
+    }
+  });
+  return element;
+}
+
+// The second click of a double click would reach whatever the first has put under the pointer.
+addEventListener(
+  "click",
+  (event) => {
+    if (event.detail < 2 || !(event.target instanceof Element && event.target.closest(".button"))) return;
+    event.preventDefault();
+    event.stopPropagation();
+  },
+  { capture: true },
+);
 
 /** @param {Child} label @param {string[]} segments @param {Record<string, unknown>} [query] */
 export const linkButton = (label, segments, query) => h("a", { class: "button", href: href(segments, query) }, label);

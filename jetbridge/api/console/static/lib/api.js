@@ -1,6 +1,7 @@
 // Calls the API. The token travels in a header and never in a cookie, so another site cannot make the browser send it.
 
 import { withLocalTimes } from "./format.js";
+import { isLost, KEY_HEADER, once } from "./replies.js";
 
 export const COMPUTE = "/compute/v2.1";
 export const OURS = "/jetbridge/v1";
@@ -8,6 +9,10 @@ export const CONSOLE = `${OURS}/console`;
 export const IDENTITY = "/identity/v3";
 const TOKENS = `${IDENTITY}/auth/tokens`;
 const TOKEN = "jetbridge.token";
+const NO_RESPONSE = "The Jetbridge API did not respond.";
+const [READ_MS, BRIEF_MS] = [120_000, 10_000];
+
+/** @typedef {import("./replies.js").Reply} Reply */
 
 export class ApiError extends Error {
   /** @param {number} status @param {string} message @param {Record<string, any>} details the fault's other fields */
@@ -17,6 +22,20 @@ export class ApiError extends Error {
     this.status = status;
     /** @type {SentenceView | undefined} */
     this.sentence = details.sentence ?? details["jetbridge:sentence"];
+  }
+}
+
+/** A change was not refused, but its reply is lost. */
+export class LostReply extends Error {
+  /** @param {RequestOutcome} outcome */
+  constructor({ state, server_id }) {
+    super(
+      state === "accepted"
+        ? "The request was accepted, but its reply was lost. Do not repeat it."
+        : "No reply came, so the request may have been carried out. Check that before you repeat it.",
+    );
+    this.wasAccepted = state === "accepted";
+    this.serverId = server_id;
   }
 }
 
@@ -39,11 +58,10 @@ export const can = (rule) => session.rules.includes(rule);
 /** Whether the user works with hosts and the scheduler. Pages leave out their terms for everyone else. */
 export const isOperator = () => can("jetbridge:hosts:list");
 
+const currentToken = () => sessionStorage.getItem(TOKEN);
+
 /** @returns {Record<string, string>} */
-export function authorization() {
-  const token = sessionStorage.getItem(TOKEN);
-  return token ? { "X-Auth-Token": token } : {};
-}
+export const authorization = (token = currentToken()) => (token ? { "X-Auth-Token": token } : {});
 
 /** Returns the error of a response, in any of the APIs' formats. @param {number} status @param {string} text */
 export function refusal(status, text) {
@@ -56,36 +74,95 @@ export function refusal(status, text) {
   }
 }
 
-/** @param {string} method @param {string} path @param {unknown} [body] @param {Record<string, string>} [more] */
-async function request(method, path, body, more) {
-  const response = await fetch(path, {
-    method,
-    credentials: "omit", // also suppresses the browser's own password dialog
-    cache: "no-store",
-    headers: {
-      "Content-Type": "application/json",
-      "OpenStack-API-Version": "compute 2.96",
-      ...authorization(),
-      ...more,
-    },
-    body: JSON.stringify(body),
-  }).catch(() => {
-    throw new ApiError(0, "The Jetbridge API did not respond.");
-  });
-  if (response.ok) return response;
-  if (response.status === 401 && !path.startsWith(IDENTITY)) dispatchEvent(new Event("signed-out"));
-  throw refusal(response.status, await response.text());
+/**
+ * @param {string} method @param {string} path @param {unknown} body @param {Record<string, string>} headers
+ * @param {number} [timeout] in milliseconds
+ * @returns {Promise<Reply & {headers?: Headers}>}
+ */
+async function exchange(method, path, body, headers, timeout) {
+  try {
+    const response = await fetch(path, {
+      method,
+      credentials: "omit", // also suppresses the browser's own password dialog
+      cache: "no-store",
+      headers: { "Content-Type": "application/json", "OpenStack-API-Version": "compute 2.96", ...headers },
+      body: JSON.stringify(body),
+      signal: timeout ? AbortSignal.timeout(timeout) : null,
+    });
+    return { status: response.status, text: await response.text(), headers: response.headers };
+  } catch {
+    return { status: 0, text: "" };
+  }
+}
+
+/** Returns the content of a success. @param {Reply} reply */
+function contentOf({ status, text }) {
+  if (!status) throw new ApiError(0, NO_RESPONSE);
+  if (status >= 300) throw refusal(status, text);
+  return JSON.parse(text || "{}");
+}
+
+/** The token that a change of password replaces. @type {{token: string | null, done: Promise<unknown>} | undefined} */
+let renewal;
+
+/**
+ * Runs a request with the session's token. A 401 ends the session, unless the token was replaced meanwhile.
+ * @param {(headers: Record<string, string>) => Promise<Reply>} run @param {boolean} isRead
+ */
+async function inSession(run, isRead) {
+  const token = currentToken();
+  const reply = await run(authorization(token));
+  if (reply.status !== 401) return contentOf(reply);
+  const isRenewed = renewal?.token === token;
+  if (isRenewed) await renewal?.done;
+  if (token === currentToken()) dispatchEvent(new Event("signed-out"));
+  else if (isRead || isRenewed) return inSession(run, isRead); // a change must not go out as whoever signed in next
+  throw new ApiError(401, "Your session had ended, so nothing was changed. Try again.");
+}
+
+/** @type {import("./replies.js").LookUp} */
+async function lookUp(key) {
+  const reply = await exchange("GET", url(OURS, "requests", key), undefined, authorization(), BRIEF_MS);
+  if (reply.status === 200) return contentOf(reply);
+  const isAway = isLost(reply) || reply.status >= 500;
+  return isAway ? undefined : { state: "unknown", request_id: null, status: null, body: null, server_id: null };
+}
+
+/** @typedef {(headers: Record<string, string>) => Promise<Reply>} Transmit */
+
+/** @param {unknown[]} request @param {Transmit} transmit @param {boolean} [takesLong] */
+async function replyTo(request, transmit, takesLong) {
+  const change = JSON.stringify([session.user_id, ...request]);
+  const outcome = await once(change, (key) => transmit({ [KEY_HEADER]: key }), lookUp, takesLong);
+  if ("state" in outcome) throw new LostReply(outcome);
+  return outcome;
 }
 
 /**
+ * Carries out a change once, and returns the service's result.
+ * @param {unknown[]} request equal for equal changes @param {Transmit} transmit @param {boolean} [takesLong]
+ */
+export const change = (request, transmit, takesLong) =>
+  inSession((token) => replyTo(request, (key) => transmit({ ...token, ...key }), takesLong), false);
+
+/**
+ * Sends a change. An equal one that still waits for its reply is not sent again.
  * @template {string} Method
  * @template {string} Path
  * @param {Method} method @param {Path} path @param {unknown} [body] @param {Record<string, string>} [headers]
  * @returns {Promise<ResultOf<Method, Path>>}
  */
-export async function send(method, path, body, headers) {
-  return JSON.parse((await (await request(method, path, body, headers)).text()) || "{}");
-}
+export const send = (method, path, body, headers) =>
+  change([method, path, body], (more) => exchange(method, path, body, { ...more, ...headers }));
+
+/**
+ * Sends a request that changes nothing, also if it is a POST.
+ * @template {string} Method
+ * @template {string} Path
+ * @param {Method} method @param {Path} path @param {unknown} [body]
+ * @returns {Promise<ResultOf<Method, Path>>}
+ */
+export const read = (method, path, body) => inSession((token) => exchange(method, path, body, token, READ_MS), true);
 
 /** Formats a query string without its empty values. @param {Record<string, unknown>} values */
 export function search(values) {
@@ -97,7 +174,7 @@ export function search(values) {
  * @template {string} Path
  * @param {Path} path @param {Record<string, unknown>} query
  */
-export const get = (path, query = {}) => send("GET", /** @type {Path} */ (path + search(query)));
+export const get = (path, query = {}) => read("GET", /** @type {Path} */ (path + search(query)));
 
 /**
  * Joins a base path and segments, which are escaped.
@@ -112,27 +189,63 @@ export function url(base, ...segments) {
 
 /** @param {Record<string, string>} form */
 export async function signIn({ user, password, project, domain, project_domain }) {
-  sessionStorage.removeItem(TOKEN);
   const identity = {
     methods: ["password"],
     password: { user: { name: user, password, domain: { name: domain || "Default" } } },
   };
   const scope = project ? { project: { name: project, domain: { name: project_domain || domain } } } : undefined;
-  const response = await request("POST", TOKENS, { auth: { identity, scope } });
-  sessionStorage.setItem(TOKEN, response.headers.get("X-Subject-Token") ?? "");
+  const reply = await exchange("POST", TOKENS, { auth: { identity, scope } }, {}, READ_MS);
+  contentOf(reply);
+  sessionStorage.setItem(TOKEN, reply.headers?.get("X-Subject-Token") ?? "");
+}
+
+/** Sets an invited user's password. @param {string | undefined} secret @param {string} password @returns {Promise<UserResult>} */
+export async function redeem(secret, password) {
+  const reply = await exchange("POST", `${OURS}/invitations/redeem`, { secret, password }, {}, READ_MS);
+  if (isLost(reply))
+    throw new Error("No reply came. Try again. If the invitation is then used up, sign in with this password.");
+  return contentOf(reply);
 }
 
 /** The change revokes the user's tokens, so this signs in again. @param {string} original_password @param {string} password */
-export async function changePassword(original_password, password) {
-  await request("POST", url(IDENTITY, "users", session.user_id, "password"), { user: { original_password, password } });
-  await signIn({ user: session.user, password });
+export function changePassword(original_password, password) {
+  const token = currentToken();
+  const path = url(IDENTITY, "users", session.user_id, "password");
+  const body = { user: { original_password, password } };
+  const renew = () => signIn({ user: session.user, password });
+  async function replace() {
+    try {
+      const headers = authorization(token);
+      contentOf(await replyTo([path], (key) => exchange("POST", path, body, { ...headers, ...key })));
+    } catch (error) {
+      // A revoked token cannot look up a lost reply. The new password then shows whether it was set.
+      const { status } = await exchange("GET", `${CONSOLE}/session`, undefined, authorization(token), BRIEF_MS);
+      if (status !== 401) throw error;
+      return renew().catch(() => Promise.reject(error));
+    }
+    await renew().catch(console.warn); // the password is changed, and the next request asks for it
+  }
+  const replaced = replace();
+  renewal = { token, done: Promise.allSettled([replaced]) };
+  return replaced;
 }
 
+/** Throws unless the service confirms that the token no longer works. */
 export async function signOut() {
-  try {
-    await request("DELETE", TOKENS, undefined, { "X-Subject-Token": sessionStorage.getItem(TOKEN) ?? "" });
-  } finally {
-    sessionStorage.clear();
-    location.replace("/ui/");
-  }
+  const headers = { ...authorization(), "X-Subject-Token": currentToken() ?? "" };
+  const revoke = () => exchange("DELETE", TOKENS, undefined, headers, BRIEF_MS / 2);
+  const first = await revoke();
+  const reply = isLost(first) ? await revoke() : first;
+  if (reply.status !== 401) contentOf(reply);
+  forgetSession();
+}
+
+export function forgetSession() {
+  sessionStorage.clear();
+  location.replace("/ui/");
+}
+
+/** Drops what the tab has kept for an earlier user. */
+export function keepOnlyToken() {
+  for (const name of Object.keys(sessionStorage)) if (name !== TOKEN) sessionStorage.removeItem(name);
 }

@@ -1,6 +1,6 @@
 // Moves files between the user's computer and the API.
 
-import { ApiError, authorization, refusal } from "./api.js";
+import { authorization, change, LostReply, refusal } from "./api.js";
 import { h } from "./dom.js";
 
 /** @param {string} name @param {Blob} content */
@@ -11,28 +11,40 @@ export function download(name, content) {
 }
 
 /**
- * Streams a file from disk, and returns the response's text. `fetch` cannot report an upload's progress.
+ * Streams a file from disk, and returns the service's result. `fetch` cannot report an upload's progress.
  * @param {string} method @param {string} path @param {Blob} file
  * @param {{progress: HTMLProgressElement, signal: AbortSignal}} watch
- * @returns {Promise<string>}
  */
-export function upload(method, path, file, { progress, signal }) {
-  return new Promise((resolve, reject) => {
+export async function upload(method, path, file, { progress, signal }) {
+  signal.throwIfAborted();
+  const request = new XMLHttpRequest();
+  let isSent = false;
+  request.upload.onprogress = ({ loaded, total }) => Object.assign(progress, { max: total, value: loaded });
+  request.upload.onload = () => {
+    isSent = true;
+  };
+  signal.addEventListener("abort", () => isSent || request.abort());
+  /** @type {import("./api.js").Transmit} */
+  const transmit = (headers) =>
+    new Promise((resolve) => {
+      request.open(method, path);
+      for (const [name, value] of Object.entries({ ...headers, "Content-Type": "application/octet-stream" }))
+        request.setRequestHeader(name, value);
+      request.onloadend = () => resolve({ status: request.status, text: request.responseText });
+      request.send(file);
+    });
+  progress.hidden = false;
+  try {
+    return await change([method, path, file.size], transmit, true);
+  } catch (error) {
+    if (isSent) throw error;
     signal.throwIfAborted();
-    const request = new XMLHttpRequest();
-    request.open(method, path);
-    for (const [name, value] of Object.entries({ ...authorization(), "Content-Type": "application/octet-stream" }))
-      request.setRequestHeader(name, value);
-    progress.hidden = false;
-    request.upload.onprogress = ({ loaded, total }) => Object.assign(progress, { max: total, value: loaded });
-    request.onload = () =>
-      request.status < 300 ? resolve(request.responseText) : reject(refusal(request.status, request.responseText));
-    request.onerror = () => reject(new ApiError(0, "The upload was interrupted. Check the connection and the quota."));
-    request.onabort = () => reject(signal.reason);
-    request.onloadend = () => Object.assign(progress, { hidden: true });
-    signal.addEventListener("abort", () => request.abort());
-    request.send(file);
-  });
+    throw error instanceof LostReply && !error.wasAccepted
+      ? new Error("The upload was interrupted. Check the connection and the quota.")
+      : error;
+  } finally {
+    progress.hidden = true;
+  }
 }
 
 /** Has the browser download a large file of the API by itself. @param {string} path @param {(error: Error) => void} failed */

@@ -3,7 +3,7 @@
 import { field } from "../components/forms.js";
 import { messageOf } from "../components/live.js";
 import { notice } from "../components/ui.js";
-import { CONSOLE, send } from "../lib/api.js";
+import { CONSOLE, read } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { userData } from "./launch-login.js";
 
@@ -11,7 +11,7 @@ const TYPING_PAUSE_MS = 300;
 
 /** @param {string} text */
 const warningOf = async (text) =>
-  (await send("POST", `${CONSOLE}/user-data-check`, { user_data: userData(text, "") })).warning;
+  (await read("POST", `${CONSOLE}/user-data-check`, { user_data: userData(text, "") })).warning;
 
 export function userDataField() {
   const input = h("textarea", { name: "user_data", rows: 4, placeholder: "#cloud-config", spellcheck: "false" });

@@ -109,7 +109,7 @@ export function importButton() {
       signal,
     });
     /** @type {ResultOf<"POST", typeof path>} */
-    const result = JSON.parse(await upload("POST", path + search(values), content, { progress, signal }));
+    const result = await upload("POST", path + search(values), content, { progress, signal });
     if (result.import.id) location.assign(href(["servers", result.import.id]));
   }
   return (

@@ -3,7 +3,7 @@
 import { live, refreshAll } from "../components/live.js";
 import { ofOwner } from "../components/owners.js";
 import { badge, button, heading, hint, link, notice, tabs } from "../components/ui.js";
-import { ApiError, COMPUTE, get, send, url } from "../lib/api.js";
+import { ApiError, COMPUTE, get, read, url } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 
 const KINDS = {
@@ -21,7 +21,7 @@ export default function consolePage({ params: [id], query, signal }) {
   async function load() {
     const { server } = await get(url(COMPUTE, "servers", id));
     try {
-      const { remote_console } = await send("POST", url(COMPUTE, "servers", id, "remote-consoles"), {
+      const { remote_console } = await read("POST", url(COMPUTE, "servers", id, "remote-consoles"), {
         remote_console: { protocol: kind, type: KINDS[kind].type },
       });
       return { server, token: decodeURIComponent(remote_console.url).split("token=")[1] };

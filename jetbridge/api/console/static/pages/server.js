@@ -23,7 +23,7 @@ import {
   table,
   tabs,
 } from "../components/ui.js";
-import { COMPUTE, CONSOLE, can, get, isOperator, OURS, send, session, url } from "../lib/api.js";
+import { COMPUTE, CONSOLE, can, get, isOperator, OURS, read, session, url } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { counted, near, size, sum, time, words } from "../lib/format.js";
 import { href } from "../lib/route.js";
@@ -64,7 +64,8 @@ export default function serverPage({ params: [id], query, signal }) {
     tab.abort();
     tab = new AbortController();
     const shown = AbortSignal.any([signal, tab.signal]);
-    prefaceDialogs(() => ownerWarning(extras), shown);
+    const named = (/** @type {string} */ title) => !title.endsWith(`: ${server.name}`) && hint(`Server ${server.name}`);
+    prefaceDialogs((title) => [named(title), ownerWarning(extras)], shown);
     const journey = can(JOURNEY) && h("a", { class: "button", href: href(["journeys", id]) }, "Journey");
     return [
       heading(server.name, {
@@ -269,7 +270,7 @@ function noGuest(server) {
 /** @param {Server} server @param {AbortSignal} signal */
 function consoleLog(server, signal) {
   const load = () =>
-    send("POST", url(COMPUTE, "servers", server.id, "action"), { "os-getConsoleOutput": { length: 500 } });
+    read("POST", url(COMPUTE, "servers", server.id, "action"), { "os-getConsoleOutput": { length: 500 } });
   // biome-ignore lint/suspicious/noControlCharactersInRegex: a guest's log has terminal escape sequences
   const plain = (/** @type {string} */ text) => text.replace(/\x1b\[[0-9;?]*[A-Za-z]/g, "");
   const log =

@@ -3,7 +3,7 @@
 import { field, form } from "../components/forms.js";
 import { newPassword } from "../components/passwords.js";
 import { link, toast } from "../components/ui.js";
-import { OURS, send, session, signIn } from "../lib/api.js";
+import { redeem, session, signIn } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
 
@@ -49,7 +49,7 @@ export function invitationPage(invitation, signedIn) {
   document.title = "Invitation · Jetbridge";
   const accept = form(newPassword(), "Accept invitation", async ({ password }) => {
     const secret = invitation.replace(/[\s>]/g, "").match(/^\w*/)?.[0]; // e-mail may wrap or quote the link
-    const { user } = await send("POST", `${OURS}/invitations/redeem`, { secret, password });
+    const { user } = await redeem(secret, password);
     history.replaceState(null, "", href([]));
     await signIn({ user: user.name, password });
     await signedIn();
