@@ -12,6 +12,10 @@ class QuotaView(TypedDict):
     unit: str | None
     aliases: list[str]
     """The PCI aliases that request this resource class."""
+    models: list[str]
+    """The names of the fleet's devices that count against it."""
+    inherited: bool
+    """True if a project has no limit of its own. False in the defaults."""
     offered: bool
     """False for a class of devices that no host reports."""
 

@@ -42,6 +42,10 @@ class AddedUser(UserResult):
 class InheritanceView(TypedDict):
     warning: str | None
     """Says what the user would inherit. Null if there is nothing."""
+    joining: str | None
+    """Without a ``project``: says that the project of the user's name is a team's."""
+    new_project: str | None
+    """With a ``project``: says that it has no members, and names a similar one."""
 
 
 class DefaultKeyPair(TypedDict):

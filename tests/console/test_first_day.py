@@ -75,6 +75,7 @@ def set_up_as_admin(page, machine, folder):
     button(page, "Invite user").click()
     check_layout(page, "invite")
     submit(page, "Create invitation", {"User name": "ada", "Project": "vision"})
+    button(page, "Invite anyway").click()  # the project is new
     invitation = page.locator("dialog pre").inner_text()
     check_layout(page, "invitation")
     button(page, "Close").click()
@@ -82,9 +83,9 @@ def set_up_as_admin(page, machine, folder):
     check_layout(page, "users")
 
     link(page, "vision").click()
-    button(row(page, "tesla-t4"), "Edit: CUSTOM_PCI_10DE_1EB8").click()
+    button(row(page, "tesla-t4"), "Edit: Tesla T4 in project vision").click()
     submit(page, "Save", {"Limit": "2"})
-    expect(row(page, "tesla-t4").locator("[data-label=Limit]")).to_have_text("2")
+    expect(row(page, "tesla-t4").locator("[data-label=Limit]")).to_have_text("2Its own limit")
     check_layout(page, "project-quotas")
     button(page, "Sign out").click()
     expect(button(page, "Sign in")).to_be_visible()

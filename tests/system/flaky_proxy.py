@@ -16,6 +16,8 @@ class Proxy(http.server.ThreadingHTTPServer):
     ``rewrite(path, content)`` returns the response's body. ``headers`` replace its own, and None removes one.
     """
 
+    request_queue_size = 64  # a browser opens several connections at once
+
     def __init__(self, target):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.target = urlsplit(target).netloc
@@ -51,7 +53,7 @@ class _Handler(http.server.BaseHTTPRequestHandler):
                 elif fault is None:
                     self.answer(reply.status, reply.getheaders(), content)
 
-    do_GET = do_POST = do_PUT = do_DELETE = forward
+    do_GET = do_POST = do_PUT = do_PATCH = do_DELETE = forward
 
     def chunk(self):
         return self.rfile.read(int(self.rfile.readline(), 16) + 2)[:-2]

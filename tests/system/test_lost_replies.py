@@ -110,16 +110,18 @@ def test_only_its_sender_finds_a_request_and_another_request_with_its_key_gets_a
 
 
 def test_a_repeated_request_is_carried_out_once_unless_it_has_failed(site):
+    volumes = f"{site.cloud.url}/volume/v3/volumes"
+
     def create(user="ana", size=1):
         headers = {"Jetbridge-Request-Key": "repeated"}
-        return site.send("POST", "/volume/v3/volumes", {"volume": {"size": size}}, user, headers=headers)
+        return site.send("POST", volumes, {"volume": {"size": size}}, user, headers=headers)
 
     assert create(size=0).status_code == 400
     with ThreadPoolExecutor(4) as pool:
         repeats = [*pool.map(create, ["ana"] * 4), create()]
     assert {(reply.status_code, reply.headers["content-type"]) for reply in repeats} == {(202, "application/json")}
     (volume,) = {reply.json()["volume"]["id"] for reply in repeats}
-    assert [each["id"] for each in site.ok("GET", "/volume/v3/volumes", user="ana")["volumes"]] == [volume]
+    assert [each["id"] for each in site.ok("GET", volumes, user="ana")["volumes"]] == [volume]
     assert create("ali").json()["volume"]["id"] != volume
 
 

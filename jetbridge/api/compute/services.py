@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
 from typing import Annotated, Any, Literal
 
 from fastapi import APIRouter, Query, Request, Response
 from pydantic import StringConstraints
 
+from jetbridge.api import host_drains
 from jetbridge.api.call import Call, ComputeCall, at_version
 from jetbridge.api.compute.hypervisors import state_of
 from jetbridge.api.compute.server_views import microseconds
@@ -22,7 +24,7 @@ from jetbridge.db import services as db
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.services import COMPUTE, Service
-from jetbridge.errors import Conflict, Invalid, JetbridgeError, NotFound
+from jetbridge.errors import Conflict, HostNotFound, Invalid, JetbridgeError, NotFound
 
 logger = logging.getLogger(__name__)
 router = APIRouter(tags=["hosts"])
@@ -84,11 +86,19 @@ def _set_disabled(call: Call, body: ServiceOfHost, *, disabled: bool) -> dict[st
 
     def write(conn: Connection) -> Service:
         service = db.find(conn, body.host, body.binary)
-        return db.set_disabled(conn, service.id, disabled, body.disabled_reason)
+        return _store_status(conn, service, disabled, body.disabled_reason)
 
     service = call.services.database.write(write)
     _log(call, service)
     return {"service": {"host": body.host, "binary": body.binary, "status": _status(service)}}
+
+
+def _store_status(conn: Connection, service: Service, disabled: bool, reason: str | None) -> Service:
+    """A host that takes servers again is no longer drained. The drain sees that before its next move."""
+    if not disabled and service.binary == COMPUTE:
+        with suppress(HostNotFound):  # its agent has not reported yet
+            host_drains.cancel(conn, service.host)
+    return db.set_disabled(conn, service.id, disabled, reason)
 
 
 @router.put(
@@ -119,7 +129,7 @@ def update(service_id: str, body: ServiceChange, call: ComputeCall) -> dict[str,
         if service.binary != COMPUTE:
             raise Invalid(f"Updating a {service.binary} service is not supported. Only {COMPUTE} services can be.")
         if body.status is not None:
-            service = db.set_disabled(conn, service_id, body.status == "disabled", body.disabled_reason)
+            service = _store_status(conn, service, body.status == "disabled", body.disabled_reason)
         if body.forced_down is not None:
             service = db.set_forced_down(conn, service_id, body.forced_down)
         return service

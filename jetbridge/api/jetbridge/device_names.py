@@ -41,6 +41,16 @@ class DeviceNames:
         pools = [each for each in self.pools if product_name(each.vendor_id, each.product_id) in names]
         return DeviceNames(pools, frozenset(each for each in self.models if each.name in names))
 
+    def by_class(self) -> dict[str, set[str]]:
+        """Return the models that count against each resource class."""
+        names: dict[str, set[str]] = {}
+        for model in self.models:
+            names.setdefault(model.resource_class, set()).add(model.name)
+        for pool in self.pools:
+            for resource_class in demand.device_classes(pool.resource_class, pool.vendor_id, pool.product_id):
+                names.setdefault(resource_class, set()).add(product_name(pool.vendor_id, pool.product_id))
+        return names
+
     def of_spec(self, spec: RequestSpec) -> dict[str, int]:
         """Count the devices of a request by model."""
         devices: Counter[str] = Counter()

@@ -28,7 +28,7 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.share import SHARE_HINT
 from jetbridge.model.time_limit import format_duration, stated_seconds
-from jetbridge.model.waiting import longest_wait, wait_seconds
+from jetbridge.model.waiting import longest_wait, requested_wait, wait_seconds
 from jetbridge.pci.parsing import nearest
 from jetbridge.quota import demand, disk_growth, resources
 from jetbridge.reasons import counted
@@ -55,16 +55,19 @@ def dry_run(
     duration: str | None = None,
     disk_gb: Annotated[int | None, Query(ge=1, le=ROOT_DISK_GB.maximum)] = None,
     share: Annotated[list[str] | None, Query()] = None,
+    wait: str = "0",
 ) -> DryRunResult:
     """Find the hosts for ``count`` servers of a flavor, and of a ``duration``, without creating any.
 
     ``fits`` says whether all of them would start. If not, ``sentence`` says why. ``max_wait_seconds`` is the wait
     for which the request can ask, or 0 if the queue would not take it. With ``waits``, it waits unasked.
     ``disk_gb`` enlarges the root disk, and each ``share`` names a share. The caller must be allowed to have them.
+    A ``wait`` is only checked: one that is no duration, or too long, is refused.
     """
     found = find_flavor(call, flavor)
     image_id, zone = _find_image(call, image) if image else None, availability_zone or None
     stated = stated_seconds(duration, found)
+    requested_wait(found, wait, call.services.settings.queue_max_wait_hours)
     found, hints = _with_storage(call, found, count, disk_gb, share)
     result = try_schedule(call, found, image_id, count, zone, stated, hints)
     error = next((each["cause"] for each in result["findings"] if each["severity"] == ERROR), None)

@@ -10,7 +10,7 @@ from typing import Any
 from fastapi import APIRouter
 from pydantic import Field
 
-from jetbridge.api import fields
+from jetbridge.api import fields, host_drains
 from jetbridge.api.call import Call, ComputeCall, ServicesOf
 from jetbridge.api.compute.server_views import status
 from jetbridge.api.compute.server_workflows import load_for_workflow, next_spec
@@ -18,7 +18,7 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.recovery.from_disk import unused_disks
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
-from jetbridge.db import claims, compute_nodes, mobility, operations, request_specs, servers
+from jetbridge.db import claims, compute_nodes, mobility, request_specs, servers
 from jetbridge.db import services as service_rows
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound
@@ -28,7 +28,6 @@ from jetbridge.model.footprint import reduced
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server, VmState
-from jetbridge.model.workflow import storing
 from jetbridge.steps import gate, turns, workflows
 from jetbridge.views.drains import (
     DrainPlan,
@@ -79,7 +78,7 @@ def show(services: ServicesOf, host: str) -> LatestDrain:
     ``blocked`` (no destination), ``failed``, ``skipped`` (already gone) or ``cancelled``. See its ``reason``.
     """
     with services.database.read() as conn:
-        latest = _latest(conn, host)
+        latest = host_drains.latest(conn, host)
         return {"drain": None if latest is None else view(conn, latest)}
 
 
@@ -101,7 +100,7 @@ def start(host: str, body: NewDrain, call: ComputeCall) -> StartedDrain:
     def write(conn: Connection) -> Operation:
         node = compute_nodes.of_host(conn, host)
         compute_nodes.lock(conn, node.id)
-        if (latest := _latest(conn, host)) and latest.state in UNFINISHED:
+        if (latest := host_drains.latest(conn, host)) and latest.state in UNFINISHED:
             raise Conflict(f"Host {host} is already being drained. Wait for that drain, or cancel it.")
         agent = service_rows.find(conn, host, service_rows.COMPUTE)
         service_rows.set_disabled(conn, agent.id, True, body.reason or agent.disabled_reason or "drained")
@@ -111,22 +110,13 @@ def start(host: str, body: NewDrain, call: ComputeCall) -> StartedDrain:
     started = call.services.database.write(write)
     workflows.announce(call.services.bus, call.context, started, "api")
     with call.services.database.read() as conn:
-        return {"drain": view(conn, _latest(conn, host) or started)}
+        return {"drain": view(conn, host_drains.latest(conn, host) or started)}
 
 
 @router.delete("/{host}/drain", **returns(LatestDrain, 202))
 def cancel(host: str, call: ComputeCall) -> LatestDrain:
-    """Cancel the host's drain."""
-
-    def write(conn: Connection) -> Operation | None:
-        latest = _latest(conn, host)
-        drain = latest and operations.lock(conn, latest.id)
-        if drain is None or drain.state not in UNFINISHED:
-            return None
-        service_rows.set_should_be_empty(conn, host, False)
-        return operations.save(conn, drain.updated(storing(cancelled=True)))
-
-    if cancelled := call.services.database.write(write):
+    """Cancel the host's drain. Enabling the host does that too."""
+    if cancelled := call.services.database.write(lambda conn: host_drains.cancel(conn, host)):
         workflows.announce(call.services.bus, call.context, cancelled, "api")
     return show(call.services, host)
 
@@ -140,10 +130,6 @@ def _with_consent(move: Move, interruptible: Sequence[str] | None) -> Move:
     if job_id and move.state == "waiting":
         return replace(move, interruptible=[], reason=AWAITS_JOB)
     return replace(move, interruptible=[])
-
-
-def _latest(conn: Connection, host: str) -> Operation | None:
-    return next(reversed(operations.of_server(conn, compute_nodes.of_host(conn, host).uuid)), None)
 
 
 def _plan(call: Call, host: str, confirmed: Mapping[str, str] | None = None) -> list[Move]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from contextlib import suppress
 
 from fastapi import APIRouter
@@ -12,6 +12,7 @@ from jetbridge.api.call import ComputeCall, ServicesOf
 from jetbridge.api.compute.quota_sets import QuotaLimit
 from jetbridge.api.fields import Body, Line
 from jetbridge.api.jetbridge.access import PREFIX
+from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
@@ -90,7 +91,7 @@ def update(project: Line, body: QuotaChanges, call: ComputeCall, names: NamesOf)
 def defaults(services: ServicesOf) -> QuotaList:
     """Show the limits of projects that have none of their own."""
     with services.database.read() as conn:
-        return {"quotas": _rows(services, conn, db.defaults(conn), None), "waiting_over_limit": []}
+        return {"quotas": _rows(services, conn, db.defaults(conn), None, None), "waiting_over_limit": []}
 
 
 @router.put("/default-quotas", dependencies=[needs("os_compute_api:os-quota-class-sets:update")], **returns(QuotaList))
@@ -111,7 +112,7 @@ def _of_project(services: ApiServices, names: Names, project_id: str) -> Project
         used.update(dict(zip(VOLUME_RESOURCES, volumes.usage(conn, project_id), strict=True)))
         used.update(networks.used(conn, project_id))
         used[SERVER_GROUPS] = quota_usage.group_count(conn, project_id)
-        rows = _rows(services, conn, services.quotas.limits_for(conn, project_id), used)
+        rows = _rows(services, conn, services.quotas.limits_for(conn, project_id), used, db.limits(conn, project_id))
         is_over = any(UNLIMITED < row["limit"] < (row["used"] or 0) for row in rows)
         over_limit = _waiting_over_limit(services, conn, names, project_id) if is_over else []
     project = names.projects.get(project_id, project_id)
@@ -133,9 +134,19 @@ def _waiting_over_limit(
 
 
 def _rows(
-    services: ApiServices, conn: Connection, limits: Mapping[str, int], used: Counter[str] | None
+    services: ApiServices,
+    conn: Connection,
+    limits: Mapping[str, int],
+    used: Counter[str] | None,
+    own: Container[str] | None,
 ) -> list[QuotaView]:
-    kinds = quota_usage.device_kinds(conn)
+    """``used`` and ``own``, the resources with a limit of the project's own, are None for the defaults."""
+    names = DeviceNames.read(conn)
+    kinds, models = names.pools, names.by_class()
+
+    def is_inherited(name: str) -> bool:
+        return own is not None and name not in own
+
     offered = {each.resource_class for of_host in inventories(conn).values() for each in of_host}.union(
         *(demand.device_classes(kind.resource_class, kind.vendor_id, kind.product_id) for kind in kinds)
     )
@@ -157,6 +168,8 @@ def _rows(
             "used": used[name] if used is not None and name in with_usage else None,
             "unit": "MiB" if name in IN_MIB else None,
             "aliases": aliases.get(name, []),
+            "models": sorted(models.get(name, ())),
+            "inherited": is_inherited(name),
             "offered": name in offered or name in _NON_DEVICE_RESOURCES,
         }
         for name in (*classes, *(name for name in _NON_DEVICE_RESOURCES if name in shown))

@@ -22,6 +22,7 @@ from jetbridge.identity.invitation import authority_pem, invitation_to
 from jetbridge.identity.users import require_long_enough
 from jetbridge.identity.views import invitation_view, user_view
 from jetbridge.model.user import DEFAULT_INVITATION_HOURS, joining_warning
+from jetbridge.pci.parsing import nearest
 from jetbridge.views.users import AddedUser, AuthorityView, InheritanceView, InvitedUser, UserList, UserResult
 
 logger = logging.getLogger(__name__)
@@ -78,10 +79,8 @@ def create(
     """
     directory = authenticator.require_directory()
     require_long_enough(body.password)
-    if not body.project:
-        projects = {name: each.entry.principal.project_name for name, each in directory.accounts().items()}
-        if warning := joining_warning(body.name, projects):
-            raise Conflict(f"{warning}. Name this project or another one in the field project.")
+    if not body.project and (warning := joining_warning(body.name, _projects(directory))):
+        raise Conflict(f"{warning}. Name this project or another one in the field project.")
     account = directory.add(body.name, body.project or body.name, body.roles, body.password)
     logger.info("User %a added user %a with the roles %a", caller.user_name, body.name, body.roles)
     if body.password is None:
@@ -97,7 +96,25 @@ def inheritance(user: Line, authenticator: AuthenticatorOf, project: Line | None
     That is what a removed user of the same name has left, and what the project holds if it has no members. Adding the
     user is not refused, but admins get a notice.
     """
-    return {"warning": authenticator.require_directory().inheritance(user, project or user)}
+    directory = authenticator.require_directory()
+    projects = _projects(directory)
+    return {
+        "warning": directory.inheritance(user, project or user),
+        "joining": None if project else joining_warning(user, projects),
+        "new_project": _new_project_warning(project, set(projects.values())) if project else None,
+    }
+
+
+def _projects(directory: UserDirectory) -> dict[str, str]:
+    """Return each user's project, by their name."""
+    return {name: account.entry.principal.project_name for name, account in directory.accounts().items()}
+
+
+def _new_project_warning(project: str, known: set[str]) -> str | None:
+    if project in known:
+        return None
+    warning, similar = f"No user is in a project {project}, so this starts a new one", nearest(project, sorted(known))
+    return f"{warning}. Did you mean {similar}?" if similar else warning
 
 
 @router.patch("/users/{key}", dependencies=[needs("identity:update_user")], **returns(UserResult))

@@ -1246,6 +1246,8 @@ type ImportedVolume = {
 
 type InheritanceView = {
   warning: string | null;
+  joining: string | null;
+  new_project: string | null;
 };
 
 type InvitationView = {
@@ -1751,6 +1753,8 @@ type QuotaView = {
   used: number | null;
   unit: string | null;
   aliases: string[];
+  models: string[];
+  inherited: boolean;
   offered: boolean;
 };
 

@@ -2,9 +2,9 @@
 
 import { can, get, OURS, send } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { changeButton, deleteButton, field, form } from "./forms.js";
-import { live, messageOf, refreshAll } from "./live.js";
-import { badge, button, card, empty, hint, toast } from "./ui.js";
+import { changeButton, deleteButton, directButton, field, form } from "./forms.js";
+import { live, refreshAll } from "./live.js";
+import { badge, card, empty, hint } from "./ui.js";
 
 const EMAIL = `${OURS}/email`;
 const load = () => get(EMAIL);
@@ -29,14 +29,14 @@ function render({ email }) {
 
 /** @param {string} address @param {boolean} enabled */
 function confirmed(address, enabled) {
-  const toggle = () => send("PATCH", EMAIL, { enabled: !enabled }).then(refreshAll, (error) => toast(messageOf(error)));
+  const toggle = () => send("PATCH", EMAIL, { enabled: !enabled });
   return [
     h("div", "row", h("strong", "", address), enabled ? badge("Mail is on", "good") : hint("Mail is off")),
     h(
       "div",
       "row",
-      button(enabled ? "Turn mail off" : "Turn mail on", toggle, "small"),
-      changeButton("Change address", "", addressField, requestCode, "Send code"),
+      directButton(enabled ? "Turn mail off" : "Turn mail on", "", toggle),
+      changeButton("Change address", "", () => addressField(address), requestCode, "Send code"),
       removeButton(address),
     ),
   ];

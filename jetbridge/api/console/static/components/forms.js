@@ -188,7 +188,7 @@ export function message(title, body) {
  * A small button that asks in a dialog, sends the change and reloads the page's data.
  * @param {string} label @param {string} subject @param {Fields} fields @param {Submit} submit
  */
-export function changeButton(label, subject, fields, submit, confirm = label === "Edit" ? "Save" : label, kind = "") {
+export function changeButton(label, subject, fields, submit, confirm = label, kind = "") {
   const title = subject ? `${label}: ${subject}` : label;
   /** @type {Submit} */
   const submitAndRefresh = (values, closed) => submit(values, closed).then(refreshAll);

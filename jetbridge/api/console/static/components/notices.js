@@ -3,10 +3,11 @@
 import { can, get, OURS, send } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { href, current as route } from "../lib/route.js";
+import { directButton } from "./forms.js";
 import { icon } from "./icons.js";
-import { live, messageOf, refreshAll } from "./live.js";
+import { live } from "./live.js";
 import { happened } from "./sentences.js";
-import { button, toast, withCommands } from "./ui.js";
+import { withCommands } from "./ui.js";
 
 const NOTICES = `${OURS}/notices`;
 /** These come first, in this order. Among the rest, the newest does. */
@@ -92,9 +93,6 @@ function banner(notice) {
 
 /** @param {string} label @param {NoticeView[]} notices */
 export function dismissButton(label, notices) {
-  const dismiss = () =>
-    send("POST", `${NOTICES}/dismiss`, { ids: notices.map((each) => each.id) }).then(refreshAll, (error) =>
-      toast(messageOf(error)),
-    );
-  return can("jetbridge:notices:dismiss") && button(label, dismiss, "small");
+  const dismiss = () => send("POST", `${NOTICES}/dismiss`, { ids: notices.map((each) => each.id) });
+  return can("jetbridge:notices:dismiss") && directButton(label, "", dismiss);
 }

@@ -2,7 +2,8 @@
 
 import { session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { field } from "./forms.js";
+import { field, message } from "./forms.js";
+import { card, code, hint } from "./ui.js";
 
 export function newPassword() {
   const attributes = { type: "password", required: true, minlength: 8, autocomplete: "new-password" };
@@ -38,3 +39,17 @@ export function keepPassword(owner, password) {
 
 /** @param {string} owner */
 export const keptPassword = (owner) => sessionStorage.getItem(storageKey(owner));
+
+const NOTE_IT = "Note it down: only this tab remembers it.";
+
+/** Shows the password that a server got at its launch. @param {string} id the server's */
+export function passwordCard(id) {
+  const password = keptPassword(id);
+  return password && card("Console password", code(password), hint(NOTE_IT));
+}
+
+/** The API names only the first of several servers, so the others' pages cannot show it. @param {string} first @param {string} name */
+export function showPasswordOfAll(first, name) {
+  const password = keptPassword(first);
+  if (password) message(`Console password of the servers ${name}`, [h("p", "", NOTE_IT), code(password)]);
+}

@@ -10,9 +10,6 @@ import { ownerWarnings } from "./owners.js";
 import { explained } from "./sentences.js";
 import { notice } from "./ui.js";
 
-/** The API leaves a hint that is no duration to filter plug-ins, so the form must catch a typo. */
-export const WAIT = "0|([0-9]{1,4} ?[wdhms] ?)+";
-
 /** @returns {Promise<QueueEntryView[]>} */
 export const loadQueue = async () => (can("jetbridge:queue:list") ? (await get(`${OURS}/queue`)).queue : []);
 

@@ -23,8 +23,15 @@ const NAMES = {
 };
 
 /** @param {QuotaView} quota */
-export const resourceName = ({ resource, aliases }) =>
-  aliases.length ? [aliases.join(", "), hint(resource)] : (NAMES[resource] ?? resource);
+export const plainName = ({ resource, models, aliases }) =>
+  models.join(", ") || aliases.join(", ") || (NAMES[resource] ?? resource);
+
+/** Two rows can name the same model, so a device's has the API's names too. @param {QuotaView} quota */
+export function resourceName(quota) {
+  const { resource, models, aliases } = quota;
+  const others = models.length ? [...aliases, resource] : aliases.length ? [resource] : [];
+  return [plainName(quota), others.length > 0 && hint([...new Set(others)].join(" · "))];
+}
 
 /** @param {QuotaView} quota @param {number} value */
 export const amount = ({ unit }, value) => (unit ? size(value) : decimal(value));

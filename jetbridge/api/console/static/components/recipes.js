@@ -77,12 +77,20 @@ const licenceBox = ({ name, title, url }, software, accepted) =>
     accepted.includes(name),
   );
 
+/** The reverse of `recipeProperties`. @param {Record<string, string>} properties */
+export function recipeValues(properties) {
+  /** @param {string} prefix @param {string} key */
+  const ticked = (prefix, key) =>
+    listed(properties[key]).flatMap((name) => (name && name !== "none" ? [[prefix + name, "true"]] : []));
+  return Object.fromEntries([...ticked(RECIPE, RECIPES_KEY), ...ticked(LICENCE, LICENCE_KEY)]);
+}
+
 /** Returns the server properties for the values of `recipeFields`. @param {Record<string, string>} values */
 export function recipeProperties(values) {
   /** @param {string} prefix */
   const ticked = (prefix) =>
     Object.keys(values)
-      .filter((name) => name.startsWith(prefix))
+      .filter((name) => name.startsWith(prefix) && values[name])
       .map((name) => name.slice(prefix.length))
       .join();
   /** @type {Record<string, string>} */

@@ -11,6 +11,13 @@ const exactly = (text) => [time(text), isNearFuture(text) && [" (", soon(text), 
 /** What happened, with times in the reader's zone. @param {SentenceView} sentence */
 export const happened = ({ parts }) => parts.map((part) => (typeof part === "string" ? part : exactly(part.time)));
 
+/** Says why the API withholds an action. @param {AllowedActions} offers @param {string} action */
+export function reasonAgainst({ sentences, withheld }, action) {
+  const sentence = sentences[action];
+  if (sentence.code === "refused.other") return withCommands(withheld[action]);
+  return [happened(sentence), sentence.advice && [" ", withCommands(sentence.advice)]];
+}
+
 /** It is folded for members. @param {Child[]} lines */
 export const detail = (lines) =>
   lines.some(Boolean) &&

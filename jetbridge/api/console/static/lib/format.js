@@ -127,6 +127,15 @@ export function shortDuration(seconds) {
   return `${Math.floor(seconds / size)}${unit}`;
 }
 
+/** Formats a duration for a field of the API, rounded up to whole minutes, such as 2h55m. @param {number | null} [seconds] */
+export function typedDuration(seconds) {
+  const minutes = Math.ceil((seconds ?? 0) / 60);
+  const parts = { d: Math.floor(minutes / 1440), h: Math.floor(minutes / 60) % 24, m: minutes % 60 };
+  return Object.entries(parts)
+    .map(([unit, count]) => (count ? `${count}${unit}` : ""))
+    .join("");
+}
+
 /** Quotes a word for a POSIX shell. @param {string} word */
 export const quoted = (word) => (/^[\w@+:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 

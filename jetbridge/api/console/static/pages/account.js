@@ -3,12 +3,13 @@
 import { clientSteps, loadClient } from "../components/client.js";
 import { credentialsCard } from "../components/credentials.js";
 import { emailCard } from "../components/email.js";
-import { deleteButton, field, form } from "../components/forms.js";
+import { changeButton, field, form } from "../components/forms.js";
 import { addKey, KEYS, loadKeys } from "../components/keys.js";
 import { live, refreshAll } from "../components/live.js";
 import { newPassword } from "../components/passwords.js";
+import { unlessChanged } from "../components/rechecks.js";
 import { actions, button, card, empty, heading, hint, mono, table, toast } from "../components/ui.js";
-import { can, changePassword, session, url } from "../lib/api.js";
+import { can, changePassword, get, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 
 /** @param {Visit} visit */
@@ -37,12 +38,20 @@ function keyTable(keys) {
   const rows = keys.map(({ name, fingerprint, public_key }) => [
     [h("strong", "", name), hint(public_key.split(/\s+/).toSpliced(1, 1).join(" "))],
     mono(fingerprint),
-    actions(
-      can("os_compute_api:os-keypairs:delete") &&
-        deleteButton(name, "Servers that already have this key keep accepting it.", url(KEYS, name)),
-    ),
+    actions(can("os_compute_api:os-keypairs:delete") && deleteKeyButton(name, fingerprint)),
   ]);
   return table(["Name", "Fingerprint (MD5)", ""], rows);
+}
+
+/** @param {string} name @param {string} fingerprint */
+function deleteKeyButton(name, fingerprint) {
+  const path = url(KEYS, name);
+  const present = async () => (await get(path)).keypair.fingerprint;
+  const fields = () => [
+    h("p", "", "Servers that already have this key keep accepting it."),
+    unlessChanged(fingerprint, present, "Another key has got this name"),
+  ];
+  return changeButton("Delete", name, fields, () => send("DELETE", path), "Delete", "danger");
 }
 
 function passwordForm() {

@@ -1,7 +1,7 @@
 // One device: its properties, and the servers that have held it.
 
 import { deviceBadge, kindName } from "../components/devices.js";
-import { dialog, field } from "../components/forms.js";
+import { dialog, field, message } from "../components/forms.js";
 import { live, refreshAll } from "../components/live.js";
 import {
   badge,
@@ -63,19 +63,20 @@ export default function devicePage({ params: [name, address], query, signal }) {
 function toggle(host, { address, condition }) {
   const enable = condition === "disabled" || condition === "quarantined";
   const label = enable ? "Enable" : "Disable";
-  const verb = label.toLowerCase();
+  const verb = enable ? "enable" : "disable";
   function ask() {
     const body = enable
-      ? h("p", "", "The device is offered to new servers again.")
+      ? h("p", "", "The device is checked, and offered to new servers again.")
       : [
           h("p", "", "New servers do not get the device. A server that holds it keeps it."),
           field("Reason", h("input", { name: "reason" })),
         ];
-    dialog(`${label} ${address} on ${host}`, body, label, ({ reason }) =>
-      send("POST", url(OURS, "hosts", host, "devices", address, verb), { reason: reason || undefined }).then(
-        refreshAll,
-      ),
-    );
+    dialog(`${label} ${address} on ${host}`, body, label, async ({ reason }) => {
+      const path = url(OURS, "hosts", host, "devices", address, verb);
+      const { health } = await send("POST", path, { reason: reason || undefined });
+      if (enable && health) message(`${address} is still not offered`, notice("warn", health.reason, health.fix));
+      refreshAll();
+    });
   }
   return can(`jetbridge:devices:${verb}`) && button(label, ask);
 }

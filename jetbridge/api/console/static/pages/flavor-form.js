@@ -1,8 +1,7 @@
 // The dialog that creates a flavor.
 
 import { checkbox, dialog, field, number, select } from "../components/forms.js";
-import { messageOf, refreshAll } from "../components/live.js";
-import { toast } from "../components/ui.js";
+import { refreshAll } from "../components/live.js";
 import { COMPUTE, CONSOLE, get, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 
@@ -23,11 +22,18 @@ export function parseSpecs(text) {
   );
 }
 
-export const createFlavor = () =>
-  get(`${CONSOLE}/flavor-devices`).then(
-    ({ devices }) => dialog("Create a flavor", fields(devices), "Create", (values) => create(values, devices)),
-    (error) => toast(messageOf(error)),
+export function createFlavor() {
+  const loading = get(`${CONSOLE}/flavor-devices`).then(({ devices }) => devices);
+  return dialog(
+    "Create a flavor",
+    () => loading.then(fields),
+    "Create",
+    async (values) => create(values, await loading),
   );
+}
+
+/** @param {string} id @returns {Promise<Record<string, string>>} */
+export const loadSpecs = async (id) => (await get(url(FLAVORS, id, "os-extra_specs"))).extra_specs;
 
 /** @param {DeviceChoice[]} devices */
 function fields(devices) {

@@ -1,11 +1,12 @@
 // The dialogs that set a flavor's rules for turns, and give them to its servers.
 
-import { changeButton, checkbox, dialog, field, message } from "../components/forms.js";
+import { checkbox, dialog, editButton, field, message } from "../components/forms.js";
 import { refreshAll } from "../components/live.js";
 import { ofOwner } from "../components/owners.js";
 import { hint, table, withCommands } from "../components/ui.js";
 import { OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
+import { loadSpecs } from "./flavor-form.js";
 
 const RULES = [
   {
@@ -24,26 +25,26 @@ const ENDINGS = {
   shelved: "It is shut down and shelved, which copies its disk.",
 };
 
-/** @param {Named & {extra_specs: Record<string, string>}} flavor */
-export function rulesButton({ id, name, extra_specs }) {
+/** @param {Named} flavor */
+export function rulesButton({ id, name }) {
   const path = url(OURS, "flavors", id, "rules");
-  /** @param {string} rule */
-  const present = (rule) => extra_specs[`jetbridge:${rule}`] ?? "";
-  const fields = () => [
+  /** @param {Record<string, string>} specs */
+  const fields = (specs) => [
     RULES.map((rule) => {
-      const value = present(rule.name);
+      const value = specs[`jetbridge:${rule.name}`];
       return field(rule.label, h("input", { name: rule.name, value, placeholder: rule.example }), rule.help);
     }),
     !/\.x[248]$/.test(name) &&
       h("p", "", `A change also goes to ${name}.x2, .x4 and .x8, unless they have their own value.`),
     checkbox("existing", "Also for existing servers, from their next start. You see them first."),
   ];
-  return changeButton(
+  return editButton(
     "Rules for turns",
     name,
+    () => loadSpecs(id),
     fields,
     async (values) => {
-      const changed = RULES.filter((rule) => values[rule.name].trim() !== present(rule.name));
+      const changed = RULES.filter((rule) => rule.name in values);
       const rules = Object.fromEntries(changed.map((rule) => [rule.name, values[rule.name].trim() || null]));
       if (!values.existing) return send("PATCH", path, rules).then(reportKept);
       const { servers } = await send("PATCH", path, { ...rules, existing: true, dry_run: true });
@@ -53,7 +54,6 @@ export function rulesButton({ id, name, extra_specs }) {
           .then(refreshAll);
       return servers.length ? dialog(`Existing servers: ${name}`, preview(servers), "Apply", apply) : apply();
     },
-    "Save",
   );
 }
 

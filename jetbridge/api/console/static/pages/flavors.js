@@ -1,14 +1,15 @@
 // The list of flavors, for admins.
 
 import { deviceList, fitBadge, loadCapacity } from "../components/flavors.js";
-import { changeButton, deleteButton, field } from "../components/forms.js";
+import { changeButton, deleteButton, editButton, field } from "../components/forms.js";
 import { live } from "../components/live.js";
+import { unlessChanged } from "../components/rechecks.js";
 import { adminHeading } from "../components/sections.js";
 import { actions, button, card, empty, hint, mono, notice, table } from "../components/ui.js";
 import { COMPUTE, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { size } from "../lib/format.js";
-import { createFlavor, FLAVORS, parseSpecs, specLines } from "./flavor-form.js";
+import { createFlavor, FLAVORS, loadSpecs, parseSpecs, specLines } from "./flavor-form.js";
 import { rulesButton } from "./flavor-rules.js";
 
 /** @typedef {Named & {vcpus: number, ram: number, disk: number, extra_specs: Record<string, string>}} Flavor */
@@ -47,7 +48,7 @@ function render([{ flavors }, capacity, proposed]) {
       counted && [fitBadge(counted), counted.limited_by === "flavor" && hint(counted.reason)],
       actions(
         rulesButton(flavor),
-        editButton(flavor),
+        specsButton(flavor),
         deleteButton(flavor.name, "Servers of this flavor keep running.", url(FLAVORS, flavor.id)),
       ),
     ];
@@ -65,10 +66,12 @@ function render([{ flavors }, capacity, proposed]) {
 
 /** @param {ProposedFlavor[]} flavors */
 function proposals(flavors) {
-  const fields = () =>
+  const fields = () => [
     flavors.map(({ name, vcpus, ram, disk }) =>
       h("p", "", h("strong", "", name), hint(`${vcpus} vCPUs · ${size(ram)} memory · ${disk} GiB disk`)),
-    );
+    ),
+    unlessChanged(flavors, async () => (await get(PROPOSALS)).flavors, "The suggestions have changed"),
+  ];
   return (
     flavors.length > 0 &&
     notice(
@@ -80,9 +83,10 @@ function proposals(flavors) {
 }
 
 /** @param {Flavor} flavor */
-function editButton({ id, name, extra_specs }) {
+function specsButton({ id, name }) {
   const path = url(FLAVORS, id, "os-extra_specs");
-  const fields = () =>
+  /** @param {Record<string, string>} extra_specs */
+  const fields = (extra_specs) =>
     field(
       "Extra specs",
       Object.assign(h("textarea", { name: "specs", rows: 6, spellcheck: "false" }), {
@@ -90,9 +94,16 @@ function editButton({ id, name, extra_specs }) {
       }),
       "One KEY=VALUE on each line. Existing servers keep their keys, except the wait. For another size, create a new flavor.",
     );
-  return changeButton("Edit", name, fields, async ({ specs }) => {
-    const wanted = parseSpecs(specs);
-    await send("POST", path, { extra_specs: wanted });
-    for (const key of Object.keys(extra_specs)) if (!(key in wanted)) await send("DELETE", url(path, key));
-  });
+  return editButton(
+    "Edit",
+    name,
+    () => loadSpecs(id),
+    fields,
+    async ({ specs }, before) => {
+      const wanted = parseSpecs(specs);
+      const changed = Object.entries(wanted).filter(([key, value]) => before[key] !== value);
+      if (changed.length) await send("POST", path, { extra_specs: Object.fromEntries(changed) });
+      for (const key of Object.keys(before)) if (!(key in wanted)) await send("DELETE", url(path, key));
+    },
+  );
 }

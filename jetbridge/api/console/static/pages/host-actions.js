@@ -2,8 +2,9 @@
 
 import { dialog, field } from "../components/forms.js";
 import { refreshAll } from "../components/live.js";
-import { button } from "../components/ui.js";
-import { COMPUTE, can, get, send, url } from "../lib/api.js";
+import { currentWarning } from "../components/rechecks.js";
+import { button, notice } from "../components/ui.js";
+import { COMPUTE, can, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
 
@@ -14,19 +15,33 @@ async function setService(host, status, reason) {
   await send("PUT", url(COMPUTE, "os-services", service.id), { status, disabled_reason });
 }
 
+/** @param {string} host */
+function drainWarning(host) {
+  async function runningDrain() {
+    const { drain } = await get(url(OURS, "hosts", host, "drain"));
+    return drain?.running && !drain.cancelled ? { id: drain.id } : undefined;
+  }
+  const effect = "Enabling it stops the drain. The current move finishes, and no other starts.";
+  return (
+    can("jetbridge:hosts:drain") &&
+    currentWarning(runningDrain, () => notice("warn", `${host} is being drained`, effect))
+  );
+}
+
 /** @param {Host} host */
 export function hostActions({ host, state, servers, volumes }) {
   if (state === "down" || !can("os_compute_api:os-services:update")) return null;
   const enable = state === "disabled";
   const label = enable ? "Enable" : "Disable";
   function ask() {
-    const body = enable
-      ? h("p", "", "The host takes new servers again.")
-      : [
-          h("p", "", "The host takes no new servers. Its servers keep running."),
-          field("Reason", h("input", { name: "reason" })),
-        ];
-    dialog(`${label} ${host}`, body, label, ({ reason }) =>
+    const body = async () =>
+      enable
+        ? [await drainWarning(host), h("p", "", "The host takes new servers again.")]
+        : [
+            h("p", "", "The host takes no new servers. Its servers keep running."),
+            field("Reason", h("input", { name: "reason" })),
+          ];
+    return dialog(`${label} ${host}`, body, label, ({ reason }) =>
       setService(host, enable ? "enabled" : "disabled", reason).then(refreshAll),
     );
   }

@@ -3,6 +3,7 @@
 import { checkbox, dialog, field } from "../components/forms.js";
 import { live, refreshAll } from "../components/live.js";
 import { ofOwner } from "../components/owners.js";
+import { unlessChanged } from "../components/rechecks.js";
 import { badge, button, card, empty, heading, hint, link, notice, table } from "../components/ui.js";
 import { get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
@@ -38,7 +39,7 @@ export default function drainPage({ params: [host], signal }) {
   }
 
   /** @param {DrainView} drain */
-  function progress({ running, cancelled, started_at, servers, volumes }) {
+  function progress({ id, running, cancelled, started_at, servers, volumes }) {
     const rows = [...servers, ...volumes].map((move) => [
       serverLink(move),
       move.destination,
@@ -47,7 +48,10 @@ export default function drainPage({ params: [host], signal }) {
         hint(move.reason),
       ],
     ]);
-    const effect = h("p", "", "The current move finishes and no other starts. The host stays disabled.");
+    const effect = () => [
+      h("p", "", "The current move finishes and no other starts. The host stays disabled."),
+      unlessChanged(id, async () => (await get(path)).drain?.id, "Another drain has begun"),
+    ];
     const cancel = () =>
       dialog(`Stop draining ${host}`, effect, "Stop drain", () => send("DELETE", path).then(refreshAll));
     const control = cancelled ? badge("Stops after the current move", "warn") : button("Stop drain", cancel);

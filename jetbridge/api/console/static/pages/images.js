@@ -1,6 +1,6 @@
 // The images of the embedded image service.
 
-import { changeButton, checkbox, deleteButton, field } from "../components/forms.js";
+import { checkbox, deleteButton, editButton, field } from "../components/forms.js";
 import { addImageButton, IMAGES } from "../components/images.js";
 import { live } from "../components/live.js";
 import { actions, badge, card, empty, heading, hint, link, markerPager, PAGE, table } from "../components/ui.js";
@@ -53,28 +53,34 @@ function row(image, mayDelete) {
     image.size !== null && size(Math.ceil(image.size / 2 ** 20)),
     time(image.created_at),
     actions(
-      own && can("modify_image") && editButton(image),
+      own && can("modify_image") && imageButton(image),
       mayDelete && deleteButton(name, "The image is deleted permanently.", url(IMAGES, image.id)),
     ),
   ];
 }
 
 /** @param {Image} image */
-function editButton(image) {
-  const before = { public: image.visibility === "public", uefi: image.hw_firmware_type === "uefi" };
-  const fields = () => [
+function imageButton({ id, name }) {
+  const path = url(IMAGES, id);
+  /** @param {Image} image */
+  const fields = (image) => [
     field("Image name", h("input", { name: "name", required: true, maxlength: 255, value: image.name })),
-    checkbox("uefi", "Boot with UEFI", before.uefi),
-    can("publicize_image") && checkbox("public", "Every project may use it", before.public),
+    checkbox("uefi", "Boot with UEFI", image.hw_firmware_type === "uefi"),
+    can("publicize_image") && checkbox("public", "Every project may use it", image.visibility === "public"),
   ];
-  return changeButton("Edit", image.name, fields, (values) => {
-    const [uefi, shared] = [Boolean(values.uefi), Boolean(values.public)];
-    const changes = {
-      name: values.name,
-      ...(uefi !== before.uefi && { hw_firmware_type: uefi ? "uefi" : "bios" }),
-      ...(can("publicize_image") && shared !== before.public && { visibility: shared ? "public" : "private" }),
-    };
-    const patch = Object.entries(changes).map(([name, value]) => ({ op: "add", path: `/${name}`, value }));
-    return send("PATCH", url(IMAGES, image.id), patch, PATCH);
-  });
+  return editButton(
+    "Edit",
+    name || id,
+    () => get(path),
+    fields,
+    (changed) => {
+      const changes = {
+        ...("name" in changed && { name: changed.name }),
+        ...("uefi" in changed && { hw_firmware_type: changed.uefi ? "uefi" : "bios" }),
+        ...("public" in changed && { visibility: changed.public ? "public" : "private" }),
+      };
+      const patch = Object.entries(changes).map(([name, value]) => ({ op: "add", path: `/${name}`, value }));
+      return send("PATCH", path, patch, PATCH);
+    },
+  );
 }

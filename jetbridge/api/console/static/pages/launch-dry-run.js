@@ -5,12 +5,23 @@ import { valuesOf } from "../components/forms.js";
 import { live } from "../components/live.js";
 import { detail, explained, happened } from "../components/sentences.js";
 import { button, notice } from "../components/ui.js";
-import { get, OURS } from "../lib/api.js";
+import { ApiError, can, get, OURS } from "../lib/api.js";
 import { fill } from "../lib/dom.js";
 import { VOLUME } from "./launch-storage.js";
 
 const MAX_HOSTS = 8;
 const DECISIVE = "[name=flavor], [name=image], [name=count], [name=wait], [name=duration]";
+
+/** A create leaves a wait that is no duration to filter plug-ins, so a typo would pass. @param {Record<string, string>} values */
+export async function checkWait({ flavor, wait }) {
+  if (wait?.trim() && can("jetbridge:servers:explain")) await get(`${OURS}/dry-run`, { flavor, wait });
+}
+
+/** Returns the API's refusal of a field, such as a duration that is only half typed. @param {unknown} error */
+function refusedField(error) {
+  if (!(error instanceof ApiError && error.status === 400)) throw error;
+  return { fits: false, refusal: error.message };
+}
 
 /** Also names the form's button after what it will do. @param {HTMLFormElement} form @param {AbortSignal} signal */
 export function dryRun(form, signal) {
@@ -22,16 +33,23 @@ export function dryRun(form, signal) {
       image: !image.startsWith(VOLUME) && image,
       count,
       duration: statedIn(values),
+      wait: wait?.trim(),
     });
     const asksToWait = wait ? wait !== "0" : dry_run.waits;
     return { ...dry_run, willWait: !dry_run.fits && dry_run.max_wait_seconds > 0 && asksToWait };
   }
-  /** @param {Awaited<ReturnType<typeof load>>} result */
+  /** @param {Awaited<ReturnType<typeof load>> | ReturnType<typeof refusedField>} result */
   function render(result) {
+    if ("refusal" in result) return notice("warn", "Check the form", result.refusal);
     for (const each of form.querySelectorAll("[type=submit]")) fill(each, result.willWait ? "Join queue" : "Launch");
     return result.fits ? fitNotice(result) : shortageNotice(result, result.willWait);
   }
-  const result = live(signal, load, render, ({ fits }) => (fits ? 0 : 30));
+  const result = live(
+    signal,
+    () => load().catch(refusedField),
+    render,
+    ({ fits }) => (fits ? 0 : 30),
+  );
   form.addEventListener("input", ({ target }) => {
     if (target instanceof Element && target.matches(`:valid:is(${DECISIVE})`)) result.refresh();
   });

@@ -7,21 +7,20 @@ import { addImageButton, loadImages } from "../components/images.js";
 import { loadKeys } from "../components/keys.js";
 import { live } from "../components/live.js";
 import { chosenGroups, groupBoxes, loadGroups } from "../components/network.js";
-import { keepPassword } from "../components/passwords.js";
-import { WAIT } from "../components/queue.js";
+import { keepPassword, showPasswordOfAll } from "../components/passwords.js";
 import { loadRecipes, recipeFields, recipeProperties } from "../components/recipes.js";
+import { serversNamed } from "../components/servers.js";
 import { card, empty, heading, hint, link } from "../components/ui.js";
 import { COMPUTE, can, get, isOperator, OURS, send, session } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { duration, shortDuration } from "../lib/format.js";
 import { href, remember } from "../lib/route.js";
-import { dryRun } from "./launch-dry-run.js";
+import { checkWait, dryRun } from "./launch-dry-run.js";
 import { imageField } from "./launch-image.js";
 import { loginFields, userData } from "./launch-login.js";
 import { bootVolumes, loadStorage, storageFields, storageRequest } from "./launch-storage.js";
 import { userDataField } from "./launch-user-data.js";
 import { commandField, jobRequest } from "./server-job.js";
-import { serversNamed } from "./servers.js";
 
 /** An admin can also choose the private flavors of other projects. @returns {Promise<Omit<LaunchOptions, "flavors"> & {flavors: import("./launch-image.js").Offer[]}>} */
 async function loadOptions() {
@@ -89,12 +88,7 @@ function launchForm({ query, signal }, [offered, images, recipes, keys, storage,
       h("div", "", h("strong", "", flavor.name), hint(flavorSummary(flavor)), hint(flavorLimits(flavor))),
       fitBadge(flavor),
     );
-  const wait = h("input", {
-    name: "wait",
-    pattern: WAIT,
-    title: "A duration such as 90m, 2h or 1d12h",
-    autocomplete: "off",
-  });
+  const wait = h("input", { name: "wait", autocomplete: "off" });
   const waitHelp = h("span", "");
   const software = recipeFields(recipes);
   const listed = images.filter((each) => !each.hidden || each.id === query.get("image"));
@@ -188,6 +182,7 @@ async function launch(values, keyName) {
   const name = values.name.trim();
   if (Number(count) === 1 && (await serversNamed(name)).length)
     throw new Error(`The project already has a server named ${name}. Choose another name, or delete that server.`);
+  await checkWait(values);
   const { disks, hints } = storageRequest(values);
   const { server } = await send("POST", `${COMPUTE}/servers`, {
     server: {
@@ -206,8 +201,10 @@ async function launch(values, keyName) {
     "jetbridge:duration": statedIn(values),
   });
   keepPassword(server.id, password);
-  if (Number(count) > 1) location.assign(href(["servers"]));
-  else
+  if (Number(count) > 1) {
+    addEventListener("hashchange", () => showPasswordOfAll(server.id, name), { once: true });
+    location.assign(href(["servers"]));
+  } else
     location.assign(
       can("jetbridge:servers:journey") ? href(["journeys", server.id], { follow: 1 }) : href(["servers", server.id]),
     );

@@ -2,12 +2,13 @@
 
 import { durationField, statedIn } from "../components/durations.js";
 import { flavorLimits, flavorSummary, loadCapacity, releasesOnStop } from "../components/flavors.js";
-import { byId, checkbox, dialog, field, number, options, select } from "../components/forms.js";
+import { byId, checkbox, dialog, field, message, number, options, select } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
 import { jobWarning } from "../components/job-warning.js";
-import { messageOf, refreshAll } from "../components/live.js";
+import { refreshAll } from "../components/live.js";
 import { keepPassword, newPassword } from "../components/passwords.js";
-import { happened } from "../components/sentences.js";
+import { happened, reasonAgainst } from "../components/sentences.js";
+import { serversNamed } from "../components/servers.js";
 import { button, hint, toast } from "../components/ui.js";
 import { deletedVolumeWarnings } from "../components/volumes.js";
 import { ApiError, COMPUTE, can, get, OURS, send, url } from "../lib/api.js";
@@ -17,7 +18,6 @@ import { href } from "../lib/route.js";
 import { exportFields, exportServer } from "./server-backup.js";
 import { jobFields, submitJob } from "./server-job.js";
 import { given, newKeyFields, rescueFields, rescueOf, withNewKey } from "./server-repair.js";
-import { serversNamed } from "./servers.js";
 import { wayBack } from "./servers-deleted.js";
 
 /**
@@ -396,28 +396,19 @@ function waitingAction([action, longest], refusal) {
 }
 
 /** @param {Server} server @param {Action} action */
-async function ask(server, { label, effect, fields, run, destroys, endsJob }) {
+function ask(server, { label, effect, fields, run, destroys, endsJob }) {
   /** @param {Record<string, string>} values @param {AbortSignal} closed */
   async function submit(values, closed) {
     await run(server, values, closed);
     toast(`${label} requested for ${server.name}`);
     refreshAll();
   }
-  try {
-    dialog(
-      `${label}: ${server.name}`,
-      [
-        endsJob && (await jobWarning(server.id)),
-        h("p", "", typeof effect === "string" ? effect : effect(server)),
-        await fields?.(server),
-      ],
-      label,
-      submit,
-      destroys ? "primary danger" : "primary",
-    );
-  } catch (error) {
-    toast(messageOf(error));
-  }
+  const body = async () => [
+    endsJob && (await jobWarning(server.id)),
+    h("p", "", typeof effect === "string" ? effect : effect(server)),
+    await fields?.(server),
+  ];
+  return dialog(`${label}: ${server.name}`, body, label, submit, destroys ? "primary danger" : "primary");
 }
 
 /** Runs an action with its defaults, and without a dialog. @param {Server} server @param {string} name */
@@ -438,8 +429,24 @@ const REMEDIES = {
   other_flavor: "change-flavor",
 };
 
+/** Lists the actions that have no button, by reason. @param {Server} server @param {AllowedActions} offers */
+function showWithheld(server, offers) {
+  const names = Object.keys(offers.withheld).filter((name) => name in ACTIONS && !(name in offers.can_wait));
+  const byReason = Map.groupBy(names, (name) => h("p", "", reasonAgainst(offers, name)).textContent);
+  const items = [...byReason.values()].map((alike) =>
+    h(
+      "li",
+      "",
+      h("strong", "", alike.map((name) => ACTIONS[name].label).join(", ")),
+      hint(reasonAgainst(offers, alike[0])),
+    ),
+  );
+  message(`Not available now: ${server.name}`, h("ul", { class: "list", tabindex: 0 }, items));
+}
+
 /** @param {Server} server @param {AllowedActions} allowed @param {string | null} [remedy] */
-export function actionBar(server, { actions, can_wait, sentences }, remedy) {
+export function actionBar(server, allowed, remedy) {
+  const { actions, can_wait, sentences } = allowed;
   const names = [...actions];
   if (remedy === "recreate" && actions.includes("delete")) names.push("recreate");
   if (server.locked && can("os_compute_api:os-lock-server:unlock")) names.push("unlock");
@@ -457,11 +464,12 @@ export function actionBar(server, { actions, can_wait, sentences }, remedy) {
     common.map(control),
     common.length > 0 && advanced.length > 0 && hint("Advanced"),
     advanced.map(control),
+    button("Missing an action?", () => showWithheld(server, allowed), "plain"),
   );
   const opener = h("button", { type: "button", class: "button", popovertarget: menu.id }, "More actions");
   menu.addEventListener("beforetoggle", () => {
     const { bottom, right } = opener.getBoundingClientRect();
     Object.assign(menu.style, { top: `${bottom + scrollY + 6}px`, left: `max(0.5rem, min(${right}px, 100%) - 12rem)` });
   });
-  return [offered.filter(isProminent).map(control), others.length > 0 && [opener, menu]];
+  return [offered.filter(isProminent).map(control), offered.length > 0 && [opener, menu]];
 }

@@ -2,13 +2,13 @@
 
 import { STATED } from "../components/durations.js";
 import { releasesOnStop } from "../components/flavors.js";
-import { changeButton, dialog, field } from "../components/forms.js";
+import { dialog, editButton, field } from "../components/forms.js";
 import { jobWarning } from "../components/job-warning.js";
 import { refreshAll, watched } from "../components/live.js";
 import { button, mono, notice } from "../components/ui.js";
 import { can, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { soon, time } from "../lib/format.js";
+import { soon, time, typedDuration } from "../lib/format.js";
 
 export const EXTEND = "jetbridge:servers:extend";
 const SOON_MS = 3_600_000;
@@ -17,18 +17,20 @@ const OWN_LIMIT = "jetbridge:time_limit_seconds";
 /** @param {Server} server */
 export const limitButton = (server) =>
   can("jetbridge:servers:time_limit") &&
-  changeButton(
+  editButton(
     "Set time limit",
     server.name,
-    async () => [
+    () => get(url(OURS, "servers", server.id, "deadline")),
+    async ({ own_limit_seconds }) => [
       await jobWarning(server.id, "It is ended if it still runs at the new deadline."),
       field(
         "Limit",
-        h("input", { name: "limit", value: server[OWN_LIMIT] ? `${server[OWN_LIMIT] / 3600}h` : "" }),
+        h("input", { name: "limit", value: typedDuration(own_limit_seconds) }),
         "For example 8h or 2d, from now and from each later claim of its devices. The server is then stopped and released. Leave it empty for no limit but the flavor's.",
       ),
     ],
     ({ limit }) => send("PUT", url(OURS, "servers", server.id, "deadline"), { limit: limit.trim() || null }),
+    "Set time limit",
   );
 
 /** @param {Server} server @param {AbortSignal} signal */

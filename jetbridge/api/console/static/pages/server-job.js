@@ -3,7 +3,6 @@
 import { durationField, statedIn } from "../components/durations.js";
 import { field } from "../components/forms.js";
 import { live } from "../components/live.js";
-import { WAIT } from "../components/queue.js";
 import { badge, card, code, facts, hint, mono, withCommands } from "../components/ui.js";
 import { get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
@@ -47,7 +46,7 @@ export const jobFields = async () => [
   commandField("Command", true),
   field(
     "Wait at most (optional)",
-    h("input", { name: "wait", pattern: WAIT, title: "A duration such as 90m, 2h or 1d12h", autocomplete: "off" }),
+    h("input", { name: "wait", autocomplete: "off" }),
     "If the GPU is busy. By default, the job waits as long as allowed.",
   ),
   durationField(),

@@ -1,9 +1,9 @@
 // Whether a guest is ready, and the software that it installs.
 
-import { changeButton } from "../components/forms.js";
-import { LICENCE_KEY, loadRecipes, recipeFields, recipeProperties } from "../components/recipes.js";
+import { editButton } from "../components/forms.js";
+import { LICENCE_KEY, loadRecipes, recipeFields, recipeProperties, recipeValues } from "../components/recipes.js";
 import { badge, card, hint, mono, notice, table, withCommands } from "../components/ui.js";
-import { COMPUTE, can, send, url } from "../lib/api.js";
+import { COMPUTE, can, get, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 
 /** @type {Record<GuestRecipe["state"], [string, Tone]>} */
@@ -49,15 +49,19 @@ export function softwareCard(server, guest) {
 /** @param {Server} server */
 function softwareButton(server, label = "Choose software") {
   const path = url(COMPUTE, "servers", server.id, "metadata");
-  const fields = async () => [
-    recipeFields(await loadRecipes(), server.metadata),
+  /** @returns {Promise<Record<string, string>>} */
+  const load = async () => (await get(path)).metadata;
+  /** @param {Record<string, string>} present */
+  const fields = async (present) => [
+    recipeFields(await loadRecipes(), present),
     hint("This applies at the server's next start or reboot. Nothing is uninstalled."),
   ];
-  /** @param {Record<string, string>} values */
-  async function save(values) {
-    const metadata = recipeProperties(values);
+  /** @param {Record<string, string>} changed */
+  async function save(changed) {
+    const present = await load();
+    const metadata = recipeProperties({ ...recipeValues(present), ...changed });
     await send("POST", path, { metadata });
-    if (LICENCE_KEY in server.metadata && !(LICENCE_KEY in metadata)) await send("DELETE", url(path, LICENCE_KEY));
+    if (LICENCE_KEY in present && !(LICENCE_KEY in metadata)) await send("DELETE", url(path, LICENCE_KEY));
   }
-  return can("os_compute_api:server-metadata:create") && changeButton(label, "", fields, save, "Save");
+  return can("os_compute_api:server-metadata:create") && editButton(label, "", load, fields, save);
 }

@@ -1,11 +1,12 @@
 // Says why a server waits, was stopped, has failed or cannot start.
 
 import { copyNotice, isMoving, waitingNotice } from "../components/queue.js";
-import { explained } from "../components/sentences.js";
-import { link, mono, notice } from "../components/ui.js";
+import { explained, reasonAgainst } from "../components/sentences.js";
+import { isBusy } from "../components/servers.js";
+import { hint, link, mono, notice } from "../components/ui.js";
 import { can } from "../lib/api.js";
+import { h } from "../lib/dom.js";
 import { words } from "../lib/format.js";
-import { isBusy } from "./servers.js";
 
 export const JOURNEY = "jetbridge:servers:journey";
 
@@ -19,6 +20,13 @@ export function stateNotices({ server, offers, latest, waiting, extras }) {
   // The advice to start the server cannot be followed during a shortage, which has its own.
   const sentence = extras?.sentence && shortage ? { ...extras.sentence, advice: null } : extras?.sentence;
   return [server.fault ? faultNotice(server, sentence) : actionNotice(server, latest, sentence), shortage];
+}
+
+/** Says why a server that is off has no button for a job. @param {ServerPage} page */
+export function jobRefusal({ server, offers }) {
+  const isOff = ["SHUTOFF", "SHELVED_OFFLOADED"].includes(server.status) && !isBusy(server);
+  const isMissing = isOff && "run-job" in offers.withheld && can("os_compute_api:servers:start");
+  return isMissing && hint(h("strong", "", "It cannot run a job now. "), reasonAgainst(offers, "run-job"));
 }
 
 /** Says why a start or an unshelve is not offered, if only a quota or busy devices are in its way. @param {AllowedActions} offers */

@@ -6,7 +6,9 @@ import { prefaceDialogs } from "../components/forms.js";
 import { loadImages } from "../components/images.js";
 import { live, refreshAll, watched, whenChanged } from "../components/live.js";
 import { ownerName, ownerWarning } from "../components/owners.js";
+import { passwordCard } from "../components/passwords.js";
 import { detail, happened } from "../components/sentences.js";
+import { hostLink, isBusy, loadHoldings, loadWaiting, pollSeconds, withoutGpus } from "../components/servers.js";
 import { statusBadge } from "../components/states.js";
 import {
   badge,
@@ -37,9 +39,8 @@ import { idleNotice, loadTab } from "./server-load.js";
 import { accessCard, addressList } from "./server-network.js";
 import { repairNotices } from "./server-repair.js";
 import { readinessNotice, softwareCard } from "./server-software.js";
-import { causeOf, JOURNEY, stateNotices } from "./server-state.js";
+import { causeOf, JOURNEY, jobRefusal, stateNotices } from "./server-state.js";
 import { cdsCard, sharesCard, volumesCard } from "./server-storage.js";
-import { hostLink, isBusy, loadHoldings, loadWaiting, pollSeconds, withoutGpus } from "./servers.js";
 
 /** @type {Record<string, {label: string, rule: string, view: (server: Server, signal: AbortSignal, extras?: ServerExtras) => Child}>} */
 const TABS = {
@@ -77,6 +78,7 @@ export default function serverPage({ params: [id], query, signal }) {
         actions: [consoleButton(server), journey, actionBar(server, offers, extras?.sentence?.remedy)],
       }),
       stateNotices(page),
+      jobRefusal(page),
       repairNotices(server, extras?.login, latest),
       readinessNotice(server, extras),
       guestNotices(extras),
@@ -157,6 +159,7 @@ function overview(server, signal, extras) {
       "div",
       "stack",
       jobCard(server, signal, extras?.job),
+      server.status !== "ACTIVE" && passwordCard(server.id), // Connect has it while the server runs
       connectCard(server, signal, extras),
       devices,
       softwareCard(server, extras),

@@ -1,9 +1,9 @@
 // The buttons of a row in the list of servers: the owner's usual next steps.
 
-import { message } from "../components/forms.js";
-import { messageOf, refreshAll } from "../components/live.js";
+import { directButton, message } from "../components/forms.js";
+import { refreshAll } from "../components/live.js";
 import { explained } from "../components/sentences.js";
-import { button, link, toast } from "../components/ui.js";
+import { link, toast } from "../components/ui.js";
 import { ApiError, can, get, OURS, send, url } from "../lib/api.js";
 import { duration } from "../lib/format.js";
 import { askFor, perform } from "./server-actions.js";
@@ -35,19 +35,14 @@ function extension({ extendable_seconds: left }) {
   return Math.floor(Math.min(left ?? EXTENSION_SECONDS, EXTENSION_SECONDS) / 60) * 60;
 }
 
-/** A button that ignores a double click, and shows a refusal. @param {Server} server @param {string} label @param {() => Promise<unknown>} run */
+/** A refusal links to the server, whose page says more. @param {Server} server @param {string} label @param {() => Promise<unknown>} run */
 function step(server, label, run) {
-  const title = `${label}: ${server.name}`;
-  async function click() {
-    if (control.ariaDisabled) return;
-    control.ariaDisabled = "true";
-    await run().catch((error) =>
-      refused(server, title, error instanceof ApiError ? error.sentence : null, messageOf(error)),
-    );
-    setTimeout(() => Object.assign(control, { ariaDisabled: null }), 500);
+  /** @param {unknown} error */
+  function explain(error) {
+    if (!(error instanceof ApiError) || error.status === 401) throw error;
+    refused(server, `${label}: ${server.name}`, error.sentence, error.message);
   }
-  const control = Object.assign(button(label, click, "small"), { ariaLabel: title });
-  return control;
+  return directButton(label, server.name, () => run().catch(explain));
 }
 
 /** @param {Server} server @param {string} title @param {SentenceView | null | undefined} sentence @param {string} text */

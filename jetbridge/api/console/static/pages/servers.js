@@ -5,8 +5,8 @@ import { deviceList, isPreemptible, launchButton } from "../components/flavors.j
 import { filters, options } from "../components/forms.js";
 import { live } from "../components/live.js";
 import { loadOwners, ownerName } from "../components/owners.js";
-import { loadQueue } from "../components/queue.js";
 import { happened } from "../components/sentences.js";
+import { hostLink, literal, loadHoldings, loadWaiting, pollSeconds, withoutGpus } from "../components/servers.js";
 import { statusBadge } from "../components/states.js";
 import { timelineCard } from "../components/timeline.js";
 import { actions, badge, card, empty, heading, hint, link, markerPager, PAGE, table } from "../components/ui.js";
@@ -20,6 +20,8 @@ import { jobBadge } from "./server-job.js";
 import { figure } from "./server-load.js";
 import { deletedServers } from "./servers-deleted.js";
 import { nextSteps } from "./servers-steps.js";
+
+export { serversNamed } from "../components/servers.js";
 
 /** The API filters by status, which does not tell a ready guest from one that boots. */
 const STATE_FILTERS = Object.entries({
@@ -37,40 +39,6 @@ const STATE_FILTERS = Object.entries({
 /** A phone shows no filters for so few servers. */
 const FEW = 6;
 const ALL_PROJECTS = "os_compute_api:servers:detail:get_all_tenants";
-
-/** @param {Server} server */
-export const isBusy = (server) => server.status === "BUILD" || Boolean(server["OS-EXT-STS:task_state"]);
-
-/** Returns the queue's entries for these servers. @param {Server[]} servers */
-export const loadWaiting = async (servers) =>
-  (servers.some(isBusy) ? await loadQueue() : []).filter(
-    ({ state, server_id }) => state === "waiting" && servers.some(({ id }) => id === server_id),
-  );
-
-/** @param {Server[]} servers @param {QueueEntryView[]} waiting */
-export const pollSeconds = (servers, waiting) => (servers.filter(isBusy).length > waiting.length ? 1 : 5);
-
-/** @param {Server} server */
-export const withoutGpus = (server) =>
-  server.status === "ACTIVE" && server["jetbridge:footprint"] === "without_gpus" && "Runs without its GPUs";
-
-/** @param {Server} server */
-export function hostLink(server) {
-  const host = server["OS-EXT-SRV-ATTR:host"];
-  return host && link(host, ["hosts", host]);
-}
-
-/** @param {string[]} ids @returns {Promise<HoldingView[]>} */
-export const loadHoldings = async (ids) => (await get(`${CONSOLE}/holdings`, { servers: ids.join() })).holdings;
-
-/** The API takes a name as a regular expression. @param {string} text */
-const literal = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-
-/** @param {string} name @returns {Promise<Named[]>} */
-export async function serversNamed(name, all_tenants = false) {
-  const { servers } = await get(`${COMPUTE}/servers`, { name: `^${literal(name)}$`, all_tenants });
-  return servers.filter((/** @type {Named} */ each) => each.name === name);
-}
 
 /** @param {Record<string, unknown>} query @returns {Promise<Server[]>} */
 const search = async (query) =>

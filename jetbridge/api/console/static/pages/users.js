@@ -1,6 +1,6 @@
 // The users of the embedded identity service, their invitations, and those who have left.
 
-import { changeButton, dialog, field, message, select } from "../components/forms.js";
+import { changeButton, dialog, editButton, field, message, select } from "../components/forms.js";
 import { live, refreshAll } from "../components/live.js";
 import { adminHeading } from "../components/sections.js";
 import { actions, badge, button, card, code, heading, hint, link, mono, notice, table, tag } from "../components/ui.js";
@@ -42,7 +42,7 @@ export default function usersPage({ query, signal }) {
   return [
     adminHeading("Users", {
       text: "The members of a project share its servers and quotas.",
-      actions: button("Invite user", invite, "primary"),
+      actions: button("Invite user", () => invite(), "primary"),
     }),
     live(signal, () => get(`${OURS}/former-users`), formerUsers),
     card(
@@ -106,13 +106,7 @@ function row(user) {
       user.invitation_expires_at && hint("Invitation valid until ", time(user.invitation_expires_at)),
     ],
     actions(
-      changeButton(
-        "Edit",
-        user.name,
-        () => membership(user),
-        ({ project, roles }) =>
-          send("PATCH", path, { project, roles: roles.split(",") }).then(() => showLeftBehind(user)),
-      ),
+      editButton("Edit", user.name, () => reload(user), membership, changeMembership),
       changeButton(
         "New invitation",
         user.name,
@@ -133,45 +127,59 @@ function row(user) {
   ];
 }
 
-/** @param {UserView} [user] */
-function membership(user) {
-  const roles = user ? ownRoles(user).join() : "member";
-  return [
-    field("Project", h("input", { name: "project", list: "projects", required: Boolean(user), value: user?.project }), [
-      "Choose a project, or type a new name.",
-      user
-        ? " Their servers and volumes stay in the old project until you reassign them."
-        : " If it is empty, the project has the name of the user.",
-    ]),
-    field("Role", select("roles", Object.entries({ [roles]: roles, ...ROLES }), roles)),
-  ];
+/** @param {UserView} user */
+async function reload({ id, name }) {
+  const user = (await get(USERS)).users.find((each) => each.id === id);
+  if (!user) throw new Error(`User ${name} has been removed.`);
+  return user;
 }
 
-function invite() {
-  const name = h("input", { name: "name", required: true, autocomplete: "off", autocapitalize: "none" });
-  dialog("Invite a user", [field("User name", name), membership()], "Create invitation", async (values) => {
+/** @param {UserView} user */
+const membership = (user) => membershipFields(user.project, ownRoles(user).join(), true);
+
+/** @param {string} project @param {string} roles @param {boolean} exists whether the user does */
+const membershipFields = (project, roles, exists) => [
+  field("Project", h("input", { name: "project", list: "projects", required: exists, value: project }), [
+    "Choose a project, or type a new name.",
+    exists
+      ? " Their servers and volumes stay in the old project until you reassign them."
+      : " If it is empty, the project has the name of the user.",
+  ]),
+  field("Role", select("roles", Object.entries({ [roles]: roles, ...ROLES }), roles)),
+];
+
+/** @param {Record<string, string>} changed @param {UserView} user */
+async function changeMembership({ project, roles }, user) {
+  async function save() {
+    await send("PATCH", url(USERS, user.id), { project, roles: roles?.split(",") });
+    await showLeftBehind(user);
+  }
+  const warning = project && (await get(`${OURS}/inheritance`, { user: user.name, project })).new_project;
+  if (!warning) return save();
+  dialog(`Move ${user.name} anyway?`, notice("warn", warning), "Move anyway", () => save().then(refreshAll));
+}
+
+function invite({ name = "", project = "", roles = "member" } = {}) {
+  const input = h("input", { name: "name", value: name, required: true, autocomplete: "off", autocapitalize: "none" });
+  const fields = [field("User name", input), membershipFields(project, roles, false)];
+  dialog("Invite a user", fields, "Create invitation", async (values, closed) => {
     const body = { name: values.name, project: values.project || values.name, roles: [values.roles] };
-    /** @type {InheritanceView} */
-    const { warning } = await get(`${OURS}/inheritance`, { user: body.name, project: body.project });
-    const advice = "To inherit nothing, choose an unused name, and a project that is new or has members.";
-    const warnings = [warning && notice("warn", warning, advice), !values.project && (await joining(body.name))];
+    const query = { user: values.name, project: values.project };
+    const { warning, joining, new_project } = await get(`${OURS}/inheritance`, query);
+    closed.throwIfAborted();
+    const warnings = [
+      warning &&
+        notice("warn", warning, "To inherit nothing, choose an unused name, and a project that is new or has members."),
+      joining && notice("warn", joining, "To avoid that, name another project."),
+      new_project && !warning && notice("warn", new_project),
+    ];
     if (!warnings.some(Boolean)) return add(body);
-    dialog(`Invite ${body.name} anyway?`, warnings, "Invite anyway", () => add(body));
+    const back = button("Change the name or project", () => {
+      back.closest("dialog")?.close();
+      invite(values);
+    });
+    dialog(`Invite ${body.name} anyway?`, [warnings, h("div", "", back)], "Invite anyway", () => add(body));
   });
-}
-
-/** Warns if the project that a new user gets by default is a team's. @param {string} name */
-async function joining(name) {
-  /** @type {UserList} */
-  const { users } = await get(USERS);
-  const members = users.filter((each) => each.project === name).map((each) => each.name);
-  if (members.length === 0 || users.some((each) => each.name === name)) return null;
-  const others = members.length > 3 ? ` and ${members.length - 3} more` : "";
-  return notice(
-    "warn",
-    `Project ${name} exists already, with ${members.slice(0, 3).join(", ")}${others}`,
-    `A new user ${name} would join it, and get access to its servers. To avoid that, name another project.`,
-  );
 }
 
 /** @param {{name: string, project: string, roles: string[]}} body */
