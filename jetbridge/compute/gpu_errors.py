@@ -40,20 +40,21 @@ def record_reading(host: AgentHost, server: Server, console: bytes, *, has_same_
     if warnings == stored:
         return
     cards = _cards_of(host, claim, new) if new and has_same_cards else {}
-    is_first, now = all(each.code != xid.CARD_ERROR for each in stored), host.now()
+    news, now = xid.news_for_owner(new, stored), host.now()
 
     def write(conn: Connection) -> None:
         guest_warnings.replace(conn, claim.uuid, xid.TOPIC, warnings)
         for error, card in cards.items():
             error_notices.record(conn, server, card, error.number, now)
-        if new and is_first:
-            error_notices.tell_owner(conn, server, new[0].number, now, admins_know=bool(cards))
+        if news is not None:
+            error_notices.tell_owner(conn, server, news.number, now, admins_know=news in cards)
 
     host.database.write(write)
     for error in new:
         place = cards[error].address if error in cards else "an unknown card"
         fields = log_fields(None, server.uuid)
-        logger.warning("Server %s reports Xid %d of %s", server.uuid, error.number, place, extra=fields)
+        level = logging.INFO if error.number in xid.ROUTINE else logging.WARNING
+        logger.log(level, "Server %s reports Xid %d of %s", server.uuid, error.number, place, extra=fields)
 
 
 def after_stop(host: AgentHost, seen: Server, found: DomainInfo | None) -> None:

@@ -15,7 +15,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.tables import claims, guest_warnings
 from jetbridge.model.claim import Role
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guest_warning import NOTED, GuestWarning
 
 _w, _c = guest_warnings.c, claims.c
 _IS_CURRENT = _c.role == Role.CURRENT.value
@@ -27,7 +27,7 @@ _CURRENT = (
     .where(_w.claim_uuid == _c.uuid, _IS_CURRENT)
     .order_by(_w.topic, _w.position)
 )
-_OF_SERVERS = LookupQuery(_CURRENT, _c.instance_uuid)
+_OF_SERVERS = LookupQuery(_CURRENT.where(_w.code != NOTED), _c.instance_uuid)
 _ON_HOST = _CURRENT.where(_c.host == sa.bindparam("host"), _OF_TOPIC)
 _CURRENT_CLAIM = sa.select(_c.uuid).where(
     _c.instance_uuid == sa.bindparam("server"), _c.host == sa.bindparam("host"), _IS_CURRENT

@@ -9,6 +9,8 @@ MAX_CHARACTERS = 1000
 """A longer message is cut. It may quote an error of a joined host."""
 UNDEFINED = "guest-not-defined"
 """The code of the warning that a restored server has no domain yet."""
+NOTED = "noted"
+"""The code of a row that only remembers that an event has been recorded. No server shows it."""
 
 
 class GuestWarning(NamedTuple):

@@ -81,8 +81,10 @@ _FOR_OWNERS = {
         f"A card of the server was missing or did not respond{_AT}, so the server gave it up and asked for an equal one"
     ),
     "changed.card_error": Words(
-        f"A GPU of the server has had an error{_AT}: {{error}}. The card is at fault, and your program is not."
-        " Check its latest results. [The administrators have been told{admins_know:if}|Tell an administrator]"
+        f"A GPU of the server has had an error{_AT}: {{error}}."
+        " [It needs a reset{needs_reset:if}: save your work, and restart the server. The driver can be the cause"
+        "|The card is at fault, and your program is not. Check its latest results]."
+        " [The administrators have been told{admins_know:if}|Tell an administrator]"
     ),
     "changed.card_in_restore": Words(
         "A card of the server is missing or does not respond. The server must restart because the database was restored,"
@@ -148,6 +150,7 @@ _FOR_ADMINS = {
     "fault.card_quarantined": Words("Card {address} of host {host} is quarantined. {detail}"),
     "fault.card_errors": Words(
         "Server {server} reports an error of the {gpu} at {address} of {host}: {error}."
+        "[ The card needs a reset{needs_reset:if}, and the guest's driver can be the cause.]"
         "[ In all, {servers} servers of {people} have reported errors {place}.]"
         " If you trust the reports, run `jetbridge devices disable {host:argument} {address}`"
     ),

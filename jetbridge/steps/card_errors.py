@@ -20,16 +20,25 @@ from jetbridge.steps.notice_events import LOCK
 
 
 def tell_owner(conn: Connection, server: Server, number: int, now: datetime, *, admins_know: bool) -> None:
-    said = Sentence.of("changed.card_error", error=xid.described(number), at=now, admins_know=admins_know)
+    said = Sentence.of(
+        "changed.card_error",
+        error=xid.described(number),
+        at=now,
+        needs_reset=number in xid.NEEDS_RESET,
+        admins_know=admins_know,
+    )
     notices.add(conn, for_owner(server, Kind.GPU_ERROR, said, now, now))
 
 
 def record(conn: Connection, server: Server, card: Card, number: int, now: datetime) -> None:
-    """Admins get one notice for the card. While that is news, further errors only update it."""
+    """Admins get one notice for the card. While that is news, further errors only update it. Routine events give none."""
     locks.acquire(conn, LOCK)  # servers with vGPUs share a card
     reporter = server.uuid, server.display_name, server.user_id
     card_errors.add(conn, CardError(card.host, card.address, card.ids, card.serial, number, *reporter, now))
-    said, name = _for_admins(card, card_errors.of_card(conn, card)), f"{card.address} of {card.host}"
+    if number in xid.ROUTINE:
+        return
+    errors = [error for error in card_errors.of_card(conn, card) if error.xid not in xid.ROUTINE]
+    said, name = _for_admins(card, errors), f"{card.address} of {card.host}"
     subject = f"{Kind.CARD_ERRORS} {name} {card.ids} {card.serial or ''}"
     earlier = notices.newest_for_admins(conn, subject)
     if earlier is not None and now - earlier.created_at <= NEWS_FOR:
@@ -61,6 +70,7 @@ def _for_admins(card: Card, history: list[CardError]) -> Sentence:
         gpu=product_name(*card.ids.split(":")),
         server=history[0].server_name,
         error=xid.described(history[0].xid),
+        needs_reset=history[0].xid in xid.NEEDS_RESET,
         servers=len(servers) if len(servers) > 1 else None,
         people=f"{len(people)} people" if len(people) > 1 else "one person",
         place="of this card" if card.serial else "in this slot",

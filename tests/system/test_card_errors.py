@@ -75,6 +75,35 @@ def test_three_owners_errors_give_the_admin_one_notice_whose_command_works(site,
     assert site.told("admin", current=True) == []
 
 
+def test_a_card_that_hangs_reaches_the_admin_and_its_owners_read_to_restart(site):
+    for user in ("ana", "bo", "ali"):
+        site.reports(server := site.start(user), 119)
+        [told] = site.told(user, current=True)
+        for text in (told, site.warnings(server)["gpu-needs-reset"]):
+            assert "restart the server. The driver can be the cause" in text
+            assert "at fault" not in text
+        site.remove(server)
+    assert site.histories() == [(CARD, [("ali", 119), ("bo", 119), ("ana", 119)])]
+    [told] = site.told("admin", current=True)
+    assert "The card needs a reset, and the guest's driver can be the cause. In all, 3 servers of 3 people" in told
+
+
+def test_a_routine_remap_is_only_in_the_history_and_hides_no_later_error(site):
+    site.reports(server := site.start(), 63)
+    recorded = site.cloud.sql("SELECT * FROM card_errors")
+    site.cloud.update_resources("h1")
+    assert site.cloud.sql("SELECT * FROM card_errors") == recorded
+    assert site.histories() == [(CARD, [("ana", 63)])]
+    assert (site.told("ana"), site.told("admin"), site.warnings(server)) == ([], [], {})
+    site.remove(server)
+    site.reports(server := site.start("bo"), 63, 119)
+    site.reports(server, 48)
+    assert sorted("Xid 48" in told for told in site.told("bo")) == [False, True]
+    [told] = site.told("admin")
+    assert "Xid 48" in told
+    assert "In all" not in told
+
+
 @pytest.mark.slow
 def test_a_programs_fault_is_a_warning_until_the_next_start_and_tells_nobody(site):
     server = site.start()
@@ -163,7 +192,7 @@ def test_a_guest_that_floods_its_console_adds_only_a_few_rows_and_notices(site):
             site.prints(server, *range(40, 100), path=f"pci0000:00/0000:{bus:02x}:{slot:02x}.0")
         site.cloud.update_resources("h1")
     assert len(site.view(server)["guest_warnings"]) <= 18
-    assert (len(site.told("ana")), len(site.told("admin")), len(site.histories()[0][1])) == (1, 1, 8)
+    assert (len(site.told("ana")), len(site.told("admin")), len(site.histories()[0][1])) == (1, 1, 11)
 
 
 @pytest.mark.slow

@@ -50,9 +50,29 @@ def test_each_form_gives_its_card_and_wakes_none(guest):
     assert [each.route for each in found[:2]] == [("00", "02.1", "00.0"), ("00", "02.2", "00.0")]
     assert guest.queried == set()
     said = [(each.code, each.message) for each in xid.warnings(found, [])]
-    assert [code for code, _ in said] == [*["gpu-card-error"] * 4, "gpu-program-error", "gpu-other-error"]
-    assert "(Xid 13, 31, 43)" in said[4][1]
-    assert "(Xid 119)" in said[5][1]
+    assert [code for code, _ in said] == [*["gpu-card-error"] * 3, "gpu-needs-reset", "noted", "gpu-program-error"]
+    assert "(Xid 13, 31, 43)" in said[5][1]
+    assert "Xid 119, " in said[3][1]
+
+
+@pytest.mark.parametrize(
+    ("numbers", "code"),
+    [
+        ((46, 62, 109, 110, 119, 120, 136, 143, 155, 156, 158), "gpu-needs-reset"),
+        ((48, 54, 64, 74, 79, 92, 94, 95, 140, 144, 145, 146, 147, 148, 149, 150), "gpu-card-error"),
+        ((63, 160), "noted"),
+        ((32, 69), "gpu-other-error"),
+    ],
+)
+def test_each_number_has_its_class(numbers, code):
+    assert {warning.code for number in numbers for warning in xid.warnings([error(number)], [])} == {code}
+
+
+def test_routine_events_leave_room_for_errors_and_do_not_excuse_a_program():
+    stored = xid.warnings([error(63, bus) for bus in range(40)], [])
+    assert len(stored) == xid.MAX_CARD_ERRORS
+    assert xid.new_card_errors([error(79)], stored) == [error(79)]
+    assert "The program is usually at fault" in xid.warnings([error(31)], stored)[-1].message
 
 
 def test_a_flood_of_one_error_is_printed_once_and_different_ones_are_limited(guest):
