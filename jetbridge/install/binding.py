@@ -110,6 +110,7 @@ def plan_binding(root: Path, named: Sequence[str] = ()) -> Plan:
         nvlink=nvlink,
         conflicts=conflicts(after.cards, settings, host),
     )
+    _require_writable_boot(plan)
     return _with_offers(plan, configured, host, functions) if (root / CONFIG).exists() else plan
 
 
@@ -127,6 +128,7 @@ def plan_undo(root: Path, named: Sequence[str] = ()) -> Plan:
     kept = [card for card in before.cards if card.address not in addresses]
     after = Binding(kept, before.turns_iommu_on and bool(kept))
     plan = Plan(root, before, after, changes_boot=bool(boot.existing()))
+    _require_writable_boot(plan)
     if not plan.returned:
         return plan
     files = machine.hardware_files(root)
@@ -151,6 +153,11 @@ def apply(plan: Plan) -> Path | None:
     if plan.flavors and (state := machine.own_database_folder(plan.root)):
         bound_offers.store_flavors(state, plan.flavors)
     return first_copy or copy
+
+
+def _require_writable_boot(plan: Plan) -> None:
+    if plan.changes_boot and not plan.manual_steps:
+        BootFiles(plan.root).require_writable()
 
 
 def _change_configuration(plan: Plan) -> Path | None:

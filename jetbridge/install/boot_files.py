@@ -14,7 +14,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from jetbridge.errors import JetbridgeError
+from jetbridge.errors import Invalid, JetbridgeError
 from jetbridge.files import durable
 from jetbridge.install.machine import make_folder
 from jetbridge.pci.binding import Card
@@ -81,6 +81,14 @@ class BootFiles:
             wanted[GRUB] = _GRUB_TEXT
         paths = {self.root / name: text for name, text in wanted.items()}
         return all(path.exists() and path.read_text(errors="replace") == text for path, text in paths.items())
+
+    def require_writable(self) -> None:
+        """Raise ``Invalid`` if the initramfs could not be rebuilt."""
+        if initramfs.is_boot_read_only(self._files):
+            raise Invalid(
+                "Nothing was changed: /boot is mounted read-only, so the initramfs cannot be rebuilt."
+                " Run `mount -o remount,rw /boot`, and repeat the command"
+            )
 
     def commands(self, binding: Binding) -> list[str]:
         """Return the commands that ``change`` runs."""

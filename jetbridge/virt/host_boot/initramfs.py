@@ -34,6 +34,12 @@ def can_rebuild(files: HostFiles) -> bool:
     return (has_initramfs_tools(files) or has_dracut(files)) and bool(_versions_with_images(files))
 
 
+def is_boot_read_only(files: HostFiles) -> bool:
+    """``update-initramfs`` then skips its work, and still exits with 0."""
+    mounts = re.findall(r"^\S+ /boot \S+ (\S+)", files.read_text("/proc/mounts") or "", re.MULTILINE)
+    return any("ro" in options.split(",") for options in mounts)
+
+
 def rebuild_commands(files: HostFiles) -> list[tuple[str, ...]]:
     """packaging/debian/postrm makes the same choice."""
     if not _needs_plain_dracut(files):

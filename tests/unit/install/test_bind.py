@@ -546,3 +546,21 @@ class TestUndo:
         assert purge_package(root, "purge", status) == ["update-grub", "update-initramfs -u -k all"]
         assert BootFiles(root).existing() == []
         assert not (root / "usr/lib/dracut").exists()
+
+
+@pytest.mark.parametrize(
+    ("is_bound", "command"),
+    [(False, ("bind",)), (False, ("init", "--bind")), (True, ("bind", "--undo")), (True, ("uninstall", "--purge"))],
+)
+def test_a_read_only_boot_partition_is_refused_before_any_change(root, capsys, is_bound, command):
+    mounts = "/dev/sda2 / ext4 rw,errors=remount-ro 0 0\n/dev/sda1 /boot ext4 {},errors=remount-ro 0 0\n"
+    if is_bound:
+        assert jetbridge(root, "init", "--bind", "--yes") == 0
+    write(root, {"proc/mounts": mounts.format("ro")})
+    before = contents(root)
+    assert jetbridge(root, *command, "--yes") != 0
+    assert "mount -o remount,rw /boot" in capsys.readouterr().err
+    assert contents(root) == before
+    write(root, {"proc/mounts": mounts.format("rw")})
+    assert jetbridge(root, *command, "--yes") == 0
+    assert bound(root) == ([] if is_bound else [CARD])
