@@ -178,6 +178,12 @@ def test_the_nodes_give_way_to_the_address_space_and_to_the_sockets_of_windows(t
             assert (guest.wait_stable(), warnings(guest), cells(guest.xml)) == ("ACTIVE", {}, [])
 
 
+def test_a_guest_that_cannot_see_its_hypervisor_is_warned_that_it_has_no_peer_access(cloud):
+    guest = boot(cloud, 2, {**PEERS, "hw:hide_hypervisor_id": "true"})
+    assert not any(clique is not None for clique in cliques(guest.xml).values())
+    assert "without hw:hide_hypervisor_id" in warnings(guest)["no-peer-access"]
+
+
 def test_peer_access_is_refused_for_geforce_cards(cloud):
     body = {"name": "s", "flavorRef": flavor(cloud, wants("rtx:2", **PEERS)), "imageRef": cloud.image()}
     response = cloud.client.post("/servers", json={"server": {**body, "networks": "none"}})

@@ -15,6 +15,10 @@ from jetbridge.virt.guest.spec import DeviceOverride, GuestSpec
 QEMU_FOR_TURING = 8_001_000
 """Earlier versions put the clique where Turing and later cards have their MSI-X capability, and then fail to start."""
 _DISPLAY = "0x03"  # QEMU refuses the property for another class
+_HIDDEN = (
+    "NVIDIA's driver grants it only if it sees the hypervisor. Use a flavor without hw:hide_hypervisor_id, and an image"
+    " without img_hide_hypervisor_id"
+)
 
 
 def with_peer_access(
@@ -25,7 +29,7 @@ def with_peer_access(
     if len(cards) < 2:
         return guest, []
     for card in cards.values():
-        if reason := _obstacle(card, qemu_version):
+        if reason := _HIDDEN if guest.kvm_hidden else _obstacle(card, qemu_version):
             return guest, [_warning(f"The server's GPUs have no peer access: {reason}.")]
     cliques = peer_access.cliques(cards, host_has_one_node=host_has_one_node)
     warnings = []
