@@ -203,8 +203,8 @@ class HypervisorConnection(Protocol):
         """
 
     # --- mediated devices ---
-    def create_mdev(self, xml: str) -> str:
-        """Define and start an mdev, enable its autostart, and return its node device name."""
+    def create_mdev(self, xml: str, transient: bool = False) -> str:
+        """Start a new mdev, and return its node device name. Unless ``transient``, define it with autostart."""
 
     def start_mdev(self, name: str) -> None:
         """Start a defined mdev."""

@@ -406,8 +406,10 @@ class LibvirtConnection:
 
     # --- mediated devices ---
 
-    def create_mdev(self, xml: str) -> str:
+    def create_mdev(self, xml: str, transient: bool = False) -> str:
         def create(virt: Any) -> str:
+            if transient:
+                return str(virt.nodeDeviceCreateXML(xml, 0).name())
             device = virt.nodeDeviceDefineXML(xml, 0)
             try:
                 device.create(0)

@@ -418,9 +418,10 @@ class SimulatedConnection:
 
     # --- mediated devices ---
 
-    def create_mdev(self, xml: str) -> str:
+    def create_mdev(self, xml: str, transient: bool = False) -> str:
         with self._call("create_mdev"), self._machine.changing() as state:
             record = mdevs.new(self._machine, state, xml)
+            record.transient = transient
             state.mdevs[record.name] = record
         self._machine.emit(HypervisorEvent("device-added", record.name))
         return record.name

@@ -203,6 +203,7 @@ class SimulatedMachine:
                 domain.held, domain.mdevs, domain.restore = [], [], {}
                 if domain.xml is None:
                     del state.domains[name]
+            state.mdevs = {name: mdev for name, mdev in state.mdevs.items() if not mdev.transient}
             for mdev in state.mdevs.values():
                 mdev.active = mdev.autostart
             self._stop_orphaned_mdevs()

@@ -52,6 +52,8 @@ def stop(state: MachineState, name: str) -> None:
     record = _record(state, name)
     _check_unused(state, record)
     record.active = False
+    if record.transient:
+        del state.mdevs[name]
 
 
 def remove(state: MachineState, name: str) -> bool:

@@ -49,6 +49,7 @@ class MdevRecord:
     document: str
     active: bool = True
     autostart: bool = True
+    transient: bool = False  # it has no definition, so it is gone once it stops
 
 
 @dataclass

@@ -29,6 +29,8 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.server import NetworkRequest, Server
 from jetbridge.pci.port import VnicType
 from jetbridge.virt.guest import hostdevs_of
+from jetbridge.virt.node_xml import mdev_xml
+from jetbridge.virt.vgpus import host_vgpus
 from tests.servers.cyborg import FakeCyborg, Request, arq, fake_cyborg
 from tests.unit.compute.conftest import CONTEXT, T4, Bench, MakeBench
 
@@ -36,6 +38,7 @@ FLAVOR = Flavor(
     id=1, flavorid="f", name="f", vcpus=1, memory_mb=512, root_gb=1, extra_specs={"accel:device_profile": "infer"}
 )
 CARD = {"address": "0000:01:00.0", **T4}
+GRID = "nvidia-55"
 
 
 @dataclass
@@ -74,7 +77,9 @@ class Harness:
 def harness(bench: MakeBench) -> Iterator[Harness]:
     """Create a server with two ARQs. The fake Cyborg returns the contents of ``arqs``."""
     test_bench = bench(
-        devices=[CARD, {**CARD, "address": "0000:02:00.0"}], device_spec=[], settings=Settings(arq_binding_timeout=30)
+        devices=[CARD, {**CARD, "address": "0000:02:00.0", "mdev_types": {GRID: {"available": 2}}}],
+        device_spec=[],
+        settings=Settings(arq_binding_timeout=30),
     )
     server = test_bench.server(flavor=FLAVOR)
     with fake_cyborg() as cyborg:
@@ -218,6 +223,26 @@ def test_an_unusable_attach_handle_fails_the_build(harness: Harness, change: dic
     harness.arqs[1] = {**harness.arqs[1], **change}
     with pytest.raises(BuildAborted, match=message):
         harness.attach()
+
+
+def test_the_mdev_of_an_external_cyborg_is_created_again_after_a_reboot(harness: Harness) -> None:
+    mdev, connection = str(uuid.uuid4()), harness.host.connection
+    info = {**harness.arqs[1]["attach_handle_info"], "asked_type": GRID}
+    harness.arqs[1] |= {"attach_handle_type": "MDEV", "attach_handle_uuid": mdev, "attach_handle_info": info}
+
+    def existing() -> list[tuple[str, str, str]]:
+        instances = host_vgpus(connection.node_devices(), harness.host.files).instances
+        return [(instance.uuid, instance.parent, instance.type) for instance in instances]
+
+    connection.create_mdev(mdev_xml(mdev, "pci_0000_02_00_0", GRID), transient=True)  # as Cyborg does when it binds
+    as_bound = existing()
+    harness.attach()
+    for _ in range(2):  # the second reboot shows that no definition is left, which Cyborg would never remove
+        connection.reboot_host()
+        assert existing() == []
+        harness.verify_devices()
+        harness.verify_devices()
+        assert existing() == as_bound != []
 
 
 # --- ARQs of ports ---

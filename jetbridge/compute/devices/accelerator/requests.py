@@ -53,7 +53,7 @@ Report = Mapping[str, Any]
 def attach_accelerators(
     host: AgentHost, context: RequestContext, server: Server, still_wanted: Callable[[], None]
 ) -> None:
-    """Wait until the server's ARQs are bound, record their devices, and create the embedded service's mdevs.
+    """Wait until the server's ARQs are bound, record their devices, and create their missing mdevs.
 
     ``still_wanted`` may raise to cancel. Raises ``PlacementOutdated`` if a binding failed, and ``BuildAborted`` on a
     timeout, a deleted ARQ or an unusable device.
@@ -284,18 +284,22 @@ def _identity(server: Server, arq: BoundArq, reports: Mapping[str, Report]) -> s
 
 
 def make_mdevs(host: AgentHost, context: RequestContext, server: Server) -> None:
-    """Create the missing mdevs of the embedded service. An external service creates its own."""
+    """Create the server's missing mdevs. Cyborg creates one only when it binds, and a host's reboot removes it."""
     existing = {uuid for uuid, _ in _mdevs(host)}
     for row in host.bindings.of_server(server.uuid):
-        if row.attach_type != AttachType.MDEV or row.handle_uuid is None or row.handle_uuid in existing:
+        if row.mdev is None or row.mdev in existing:
             continue
-        if not _is_embedded_mdev(host, row.handle_uuid):
-            raise BuildAborted(
-                server=server.uuid, reason=f"host {host.name} has no mediated device {row.handle_uuid}, which was bound"
-            )
-        parent = pci_node_name(str(row.address))
-        with host.hypervisor_span(context, "create_mdev", server.uuid, parent=parent, uuid=row.handle_uuid):
-            host.connection.create_mdev(mdev_xml(row.handle_uuid, parent, row.attach_info.get("asked_type", "")))
+        mdev_type = row.attach_info.get("asked_type")
+        if not (row.address and mdev_type):
+            reason = f"host {host.name} has no mediated device {row.mdev}, and its handle lacks a parent or a type"
+            raise BuildAborted(server=server.uuid, reason=reason)
+        parent = pci_node_name(row.address)
+        xml = mdev_xml(row.mdev, parent, mdev_type)
+        with host.hypervisor_span(context, "create_mdev", server.uuid, parent=parent, uuid=row.mdev):
+            if _is_embedded_mdev(host, row.mdev):
+                host.connection.create_mdev(xml)
+            else:  # Cyborg removes it when it unbinds, and would leave a definition behind
+                host.connection.create_mdev(xml, transient=True)
 
 
 def _remove_mdevs(host: AgentHost, context: RequestContext | None, rows: Sequence[ServerArq]) -> None:
