@@ -11,6 +11,9 @@ from dataclasses import dataclass
 
 from jetbridge.errors import InvalidConfiguration, JetbridgeError
 from jetbridge.pci.device_spec import DeviceSpec, HostFacts, Report, parse_device_specs
+from jetbridge.pci.keys import SELECTORS, meant_key
+from jetbridge.pci.mistakes import address_mistakes, line_problem
+from jetbridge.pci.problem import Problem
 from jetbridge.placement.groups import ACCELERATOR_TRAIT
 from jetbridge.placement.names import is_resource_class, is_trait, trait_names
 
@@ -52,6 +55,12 @@ class AcceleratorSpec:
         """The line as quoted in messages."""
         return f"{OPTION} line {self.selector.position} {self.selector.text}"
 
+    @property
+    def problem(self) -> Problem | None:
+        """Why the line offers no further device: its address has a mistaken key. The parser refuses other such keys."""
+        mistake = next(address_mistakes(self.selector), None)
+        return mistake and line_problem(OPTION, self.selector, mistake)
+
     def traits_of(self, product_id: str) -> frozenset[str]:
         """Return a provider's traits: those of the line, the owner trait and the product trait."""
         return self.traits | {ACCELERATOR_TRAIT, f"CUSTOM_{self.device_type}_PRODUCT_ID_{product_id.upper()}"}
@@ -71,6 +80,11 @@ def first_match(specs: Sequence[AcceleratorSpec], report: Report) -> Accelerator
     return next((spec for spec in specs if spec.selector.gives(report)), None)
 
 
+def _instead_of(unknown_key: str, value: str | None) -> str:
+    meant = meant_key(unknown_key, value)
+    return f"write {meant}" if meant in SELECTORS else f"use {', '.join(_KEYS)}, or one that selects functions"
+
+
 def _spec(selector: DeviceSpec) -> AcceleratorSpec:
     tags = selector.tags
 
@@ -81,7 +95,7 @@ def _spec(selector: DeviceSpec) -> AcceleratorSpec:
 
     for key in tags:
         if key not in _KEYS:
-            raise invalid_tag(key, f"there is no such key: use {', '.join(_KEYS)}, or one that selects functions")
+            raise invalid_tag(key, f"there is no such key: {_instead_of(key, tags[key])}")
     device_type = (tags.get("type") or "").upper()
     if device_type not in CLASS_OF_TYPE:
         raise invalid_tag("type", f"write one of {', '.join(CLASS_OF_TYPE)}")

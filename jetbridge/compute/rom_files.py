@@ -7,7 +7,7 @@ from jetbridge.compute.devices.functions import device_reports
 from jetbridge.compute.host import AgentHost
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.pci.device_spec import ROM_FILE
+from jetbridge.pci.keys import ROM_FILE
 from jetbridge.pci.rom import ROM_FIX, rom_files
 from jetbridge.virt.guest.document import hostdevs_of, roms_of
 from jetbridge.virt.hostfacts import SysfsFacts

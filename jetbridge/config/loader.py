@@ -15,6 +15,7 @@ from pathlib import Path
 from oslo_config import cfg
 
 from jetbridge.config import options
+from jetbridge.config.device_restrictions import DEVICES_WITHHELD, ignored_device_restrictions
 from jetbridge.config.dropped import dropped_findings
 from jetbridge.config.ini import OUR_FILES, Entry, is_ours, read_entries
 from jetbridge.config.named_sections import family_of, match_section_case
@@ -42,7 +43,8 @@ SHARED_PATTERNS = ("mdev_*", "vgpu_*", "neutron_physnet_*")
 """These and ``SHARED_SECTIONS`` are the sections that are also read from another system's file."""
 
 SHARE_WITHDRAWN = "config.share-withdrawn"
-"""The one error that does not stop the start."""
+_START_ANYWAY = (SHARE_WITHDRAWN, DEVICES_WITHHELD)
+"""The errors that do not stop the start."""
 
 _Assigned = dict[str, tuple[Setting, list[Entry]]]
 """Each option that the files set, and its entries in ascending precedence, by the option's lower-case label."""
@@ -67,7 +69,7 @@ def load_settings(paths: Sequence[Path]) -> LoadedSettings:
     """
     loaded = read_settings(paths)
     for finding in loaded.findings:
-        if finding.severity is ERROR and finding.code != SHARE_WITHDRAWN:
+        if finding.severity is ERROR and finding.code not in _START_ANYWAY:
             raise InvalidConfiguration(reason=str(finding))
     return loaded
 
@@ -77,9 +79,12 @@ def read_settings(paths: Sequence[Path]) -> LoadedSettings:
     findings: list[Finding] = []
     files = _read_files(paths, findings)
     all_entries = [entry for file in files for entry in file]
+    restrictions = _ignored_device_restrictions(all_entries, findings)
 
-    assigned = _assign_entries(files, all_entries, findings)
-    settings = _apply_assigned(Settings(config_files=tuple(paths)), assigned, findings)
+    other_entries = [[entry for entry in file if entry.label not in restrictions] for file in files]
+    assigned = _assign_entries(other_entries, all_entries, findings)
+    defaults = Settings(config_files=tuple(paths), ignored_restrictions=restrictions)
+    settings = _apply_assigned(defaults, assigned, findings)
     settings = match_section_case(settings)
 
     # These checks relate several options, so they need the finished settings.
@@ -108,6 +113,14 @@ def _read_files(paths: Sequence[Path], findings: list[Finding]) -> list[Sequence
         else:
             files.append(result)
     return files
+
+
+def _ignored_device_restrictions(entries: Sequence[Entry], findings: list[Finding]) -> tuple[str, ...]:
+    """Report the unknown options that are meant to restrict devices, and return their labels."""
+    unknown = [entry for entry in entries if _is_read(entry) and _setting_of(entry) is None]
+    ignored = list(ignored_device_restrictions(unknown))
+    findings += [finding for _, finding in ignored]
+    return tuple(dict.fromkeys(entry.label for entry, _ in ignored))
 
 
 def _assign_entries(
@@ -227,6 +240,10 @@ def _setting_of(entry: Entry) -> Setting | None:
         setting = family.setting(entry.name)
         return replace(setting, group=family.prefix + suffix) if setting else None
     return options.lookup(entry.section, entry.name) or options.lookup_old(entry.section, entry.name)
+
+
+def _is_read(entry: Entry) -> bool:
+    return is_ours(entry.path) or _is_shared(entry.section)
 
 
 def _is_shared(section: str) -> bool:

@@ -54,6 +54,7 @@ class Settings(
         default_factory=dict
     )  # the file of each (group, option), for messages
     shares: Mapping[str, ShareOptions] = field(default_factory=dict)  # the [share_NAME] sections
+    ignored_restrictions: tuple[str, ...] = ()  # labels of unknown options that are meant to restrict devices
     config_files: tuple[Path, ...] = field(default=(), compare=False)  # in ascending precedence
 
 

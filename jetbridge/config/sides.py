@@ -9,6 +9,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, Literal
 
+from jetbridge.config.device_restrictions import LABEL
 from jetbridge.config.named_sections import FAMILIES, family_of, section_name
 from jetbridge.config.options import SETTINGS
 from jetbridge.config.overrides import apply_overrides
@@ -42,6 +43,9 @@ _HOST_ONLY = frozenset(
 """Commands, URIs and paths never leave a host."""
 
 _PER_PROCESS = frozenset(("[DEFAULT]debug", "[DEFAULT]host", "[jetbridge]log_max_mb", "[jetbridge]log_backups"))
+
+_IGNORED = "ignored restrictions"
+"""A host's report lists ``Settings.ignored_restrictions`` like a section of this name."""
 
 MAX_PATTERN = 1024
 ON_THE_HOST = "(configured on the host)"
@@ -83,6 +87,14 @@ def reported(settings: Settings) -> dict[str, dict[str, Any]]:
     return sections
 
 
+def report_of(settings: Settings) -> dict[str, dict[str, Any]]:
+    """Return what a host tells the controller about its configuration."""
+    sections = reported(settings)
+    if settings.ignored_restrictions:
+        sections[_IGNORED] = dict.fromkeys(settings.ignored_restrictions, True)
+    return sections
+
+
 def of_joined_host(
     controller: Settings, host: str, options: Mapping[str, Mapping[str, Any]], *, has_cleaner: bool, has_fmpm: bool
 ) -> Settings:
@@ -93,6 +105,8 @@ def of_joined_host(
     Raises ``InvalidConfiguration`` for an invalid value, and for an option that a host may not set.
     """
     origin = f"the configuration of host {host}"
+    options = dict(options)
+    ignored = tuple(filter(LABEL.fullmatch, options.pop(_IGNORED, ())))
     for section, values in options.items():
         for name in () if family_of(section_name(section)) else values:
             if f"[{section}]{name}" not in _REPORTED:
@@ -102,6 +116,7 @@ def of_joined_host(
     host_keys = {(each.group, each.name) for each in host_settings}
     defaults: dict[str, Any] = {each.field: each.default for each in host_settings}
     defaults |= {family.field: {} for family in FAMILIES}
+    defaults["ignored_restrictions"] = ignored
     defaults["pci_cleaner"] = ON_THE_HOST if has_cleaner else None
     defaults["pci_fabric_manager_command"] = ON_THE_HOST if has_fmpm else None
     origins = {key: file for key, file in controller.origins.items() if key not in host_keys and not family_of(key[0])}

@@ -22,6 +22,7 @@ from jetbridge.pci.device import PciDevice
 from jetbridge.pci.device_spec import DeviceSpec, parse_device_specs
 from jetbridge.pci.iommu import Report
 from jetbridge.pci.lint import shadowed_specs, suspicious_keys
+from jetbridge.pci.mistakes import VGPU_SECTIONS, withheld_by_options
 from jetbridge.pci.nvlink import configured_fabric
 from jetbridge.pci.survey import apply_survey
 from jetbridge.pci.sync import synchronise
@@ -79,6 +80,7 @@ def inventory_of(host: Reading, settings: Settings, warnings: Sequence[str]) -> 
     check_one_owner(host.name, [pci_claims(specs, reports), listed_for_vgpus])
 
     vgpus, (nvlink_groups, _) = host_vgpus(host.documents, host.files), read_nvlink_options(settings)
+    parents = [parent.address for parent in vgpus.parents if vgpu_config.type_of(parent)]
     survey = read_survey(
         host.name,
         {report["address"]: report for report in reports},
@@ -86,7 +88,9 @@ def inventory_of(host: Reading, settings: Settings, warnings: Sequence[str]) -> 
         specs,
         configured_fabric(nvlink_groups),
         host.cpu_nodes,
-        watched=[parent.address for parent in vgpus.parents if vgpu_config.type_of(parent)],
+        watched=parents,
+        ignored_options=settings.ignored_restrictions,
+        misconfigured=withheld_by_options(settings.ignored_restrictions, VGPU_SECTIONS, parents),
     )
     found, health = apply_survey(survey, (), synchronise((), survey.reports.values(), specs, 0, new_id), {})
     held = changed_conditions(found.created, host.holders)

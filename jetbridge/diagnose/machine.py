@@ -14,7 +14,7 @@ from jetbridge.accelerator.device_spec import AcceleratorSpec, first_match, pars
 from jetbridge.config.ini import Entry
 from jetbridge.config.settings import Settings
 from jetbridge.errors import JetbridgeError, PciDeviceRemoteManagedNotPresent
-from jetbridge.findings import ERROR, Finding, Severity
+from jetbridge.findings import ERROR, WARNING, Finding, Severity
 from jetbridge.mdev.config import VgpuConfig, read_config
 from jetbridge.pci.address import ANY, GlobPattern
 from jetbridge.pci.alias import parse_aliases
@@ -22,6 +22,8 @@ from jetbridge.pci.assessment import Concern, Facts, assess, is_behind_vmd
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.device_spec import DeviceSpec, parse_device_specs
 from jetbridge.pci.health import allowed_by
+from jetbridge.pci.lint import suspicious_keys
+from jetbridge.pci.mistakes import address_mistakes
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.request import Alias
 from jetbridge.pci.sync import synchronise
@@ -123,7 +125,7 @@ class Machine:
 
     @cached_property
     def lines(self) -> list[SpecLine]:
-        """The valid ``device_spec`` objects. Invalid ones are reported."""
+        """The valid ``device_spec`` objects. Invalid ones are reported, and so are suspicious keys."""
         lines: list[SpecLine] = []
         needs_hardware = () if self.hardware else (PciDeviceRemoteManagedNotPresent,)
         reported = self.settings.pci_report_in_placement
@@ -132,7 +134,15 @@ class Machine:
             with self.checking("spec.invalid", location), suppress(*needs_hardware):
                 for spec in parse_device_specs([value], self.facts, report_in_placement=reported):
                     lines.append(SpecLine(replace(spec, position=len(lines) + 1), location))
+        for line in lines:
+            for key in suspicious_keys([line.spec]):
+                self._report_key(line, key.cause, key.fix, withholds=key.withholds)
         return lines
+
+    def _report_key(self, line: SpecLine, cause: str, fix: str, *, withholds: bool) -> None:
+        effect = ". This line offers no further device" if withholds else ""
+        severity = ERROR if withholds else WARNING
+        self.report("spec.key", severity, line.location, f"device_spec {line.spec.text}: {cause}{effect}", fix)
 
     @property
     def specs(self) -> list[DeviceSpec]:
@@ -175,9 +185,14 @@ class Machine:
 
     @cached_property
     def accelerator_specs(self) -> Sequence[AcceleratorSpec]:
-        with self.checking("spec.invalid", self.locate("accelerator", "device_spec")):
-            return parse_accelerator_specs(self.settings.accelerator_device_spec, self.facts)
-        return ()
+        specs: Sequence[AcceleratorSpec] = ()
+        location = self.locate("accelerator", "device_spec")
+        with self.checking("spec.invalid", location):
+            specs = parse_accelerator_specs(self.settings.accelerator_device_spec, self.facts)
+        for spec in specs:
+            for mistake in address_mistakes(spec.selector):
+                self._report_key(SpecLine(spec.selector, location), mistake.cause, mistake.fix, withholds=True)
+        return specs
 
     @cached_property
     def assessment(self) -> Assessment:

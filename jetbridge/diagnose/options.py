@@ -12,7 +12,7 @@ from jetbridge.findings import ERROR, INFO, WARNING
 from jetbridge.mdev.capacity import MIXED_SIZE, capacities, mixed_size_advice, shortage
 from jetbridge.mdev.values import HostVgpus
 from jetbridge.numa.networks import check_physnets
-from jetbridge.pci.lint import shadowed_specs, suspicious_keys
+from jetbridge.pci.lint import shadowed_specs
 from jetbridge.placement.pci_tree import check_specs, pci_tree
 from jetbridge.reasons import counted, some
 from jetbridge.virt.capabilities import parse_cpu_sets
@@ -45,9 +45,6 @@ def _check_device_specs(machine: Machine) -> None:
         fix = "put the more specific line first: only the first matching line counts"
         severity = WARNING if shadow.certain or shadow.addresses else INFO
         machine.report("spec.shadowed", severity, machine.locate_spec(shadow.spec), cause, fix)
-    for key in suspicious_keys(machine.specs):
-        fix = f"write {key.nearest}" if key.nearest else f"remove {key.key}"
-        machine.report_message("spec.key", WARNING, machine.locate_spec(key.spec), key.text, fix)
     for line in machine.lines:
         if line.spec.pf_aware and machine.hardware:
             is_vf = ["parent_addr" in report for report in machine.hardware.reports if line.spec.gives(report)]

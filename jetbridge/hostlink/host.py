@@ -57,7 +57,7 @@ def host_agent(
         protocol=wire.PROTOCOL,
         version=__version__,
         calls=frozenset(name for name in CALLS if parts[name.partition(".")[0]] is not None),
-        options=sides.reported(settings),
+        options=sides.report_of(settings),
         has_cleaner=settings.pci_cleaner is not None,
         guest_folders=str(root),
         disk_gb=disk_gb,

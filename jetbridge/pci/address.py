@@ -130,7 +130,7 @@ class RegexPattern:
 
     @classmethod
     def parse(cls, fields: dict[str, object]) -> RegexPattern:
-        """Parse the four address fields. Other keys are ignored here and reported by ``suspicious_keys``."""
+        """Parse the four address fields. Other keys are ignored here and reported by ``address_mistakes``."""
         wanted = {name: fields[name] for name in FIELDS if name in fields}
         texts: dict[str, str] = {}
         for name, expression in wanted.items():

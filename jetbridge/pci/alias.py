@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from jetbridge.errors import PciInvalidAlias
+from jetbridge.pci.keys import meant_key
 from jetbridge.pci.parsing import bool_word, nearest, read_json, strict_bool
 from jetbridge.pci.request import Alias, AliasTable, NumaPolicy, Properties
 
@@ -69,7 +70,7 @@ def _parse_one(value: str) -> Alias:
     for field, content in fields.items():
         check = _CHECKS.get(field)
         if check is None:
-            raise PciInvalidAlias(reason=_unknown_field(field, value))
+            raise PciInvalidAlias(reason=_unknown_field(field, content, value))
         expected = check(content)
         if expected:
             raise PciInvalidAlias(reason=f"{field} {json.dumps(content)} in {value!r}: expected {expected}")
@@ -132,8 +133,9 @@ def _identifies_device(properties: Properties, pci_in_placement: bool) -> bool:
     return ids or (pci_in_placement and "resource_class" in properties)
 
 
-def _unknown_field(field: str, value: str) -> str:
-    near = nearest(field, list(_CHECKS))
+def _unknown_field(field: str, content: object, value: str) -> str:
+    meant = meant_key(field, content)
+    near = meant if meant in _CHECKS else nearest(field, list(_CHECKS))
     advice = f"did you mean {near}?" if near else f"known fields are {', '.join(_CHECKS)}"
     return f"unknown field {field} in {value!r}: {advice}"
 

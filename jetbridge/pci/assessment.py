@@ -96,8 +96,8 @@ def undeliverable(
     """Return the error of each selected function that a guest cannot or must not get now."""
     reports = facts.reports
     problems = {
-        **health.accelerator_problems(reports, accelerators, allowed),
-        **health.undeliverable(reports, allowed, facts.states),
+        **dict(_mdev_parents({*allowed, *accelerators}, facts)),
+        **health.undeliverable(reports, allowed, facts.states, accelerators),
     }
     for address in {*allowed, *accelerators}:
         known = problems.get(address)
@@ -111,6 +111,17 @@ def undeliverable(
         if problem is not None and facts.states.get(address, DeviceState()).responds:
             problems[address] = problem
     return problems
+
+
+def _mdev_parents(addresses: Iterable[str], facts: Facts) -> Iterator[tuple[str, Problem]]:
+    """Yield NVIDIA's VFs that only carry mediated devices. Like a VF without a vGPU type, such a VF is no GPU."""
+    for address in addresses:
+        report = facts.reports[address]
+        is_nvidia_vf = report.get("parent_addr") and report["vendor_id"] == gpu_models.NVIDIA
+        takes_no_type = facts.states.get(address, DeviceState()).has_vgpu_type is None
+        if is_nvidia_vf and takes_no_type and facts.usage.get(address, Usage()).offers_vgpus:
+            cause = f"{address} is a VF for mediated vGPUs, and no GPU by itself."
+            yield address, Problem("no_vgpu_type", cause, _VGPU_REMEDY)
 
 
 def in_use(address: str, usage: Usage) -> Problem | None:

@@ -18,22 +18,12 @@ from jetbridge.errors import (
 )
 from jetbridge.pci.address import ANY, FIELDS, MAX_ID, AddressPattern, GlobPattern, PciAddress, RegexPattern, parse_hex
 from jetbridge.pci.device import DeviceType
+from jetbridge.pci.keys import BOOLEAN_TAGS, PROVIDER_TAGS, ROM_FILE, SELECTORS
 from jetbridge.pci.parsing import bool_word, lenient_bool, read_json, strict_bool
 
 EXAMPLE = '{"vendor_id": "10de", "product_id": "1eb8"}'
 
-SELECTORS = ("vendor_id", "product_id", "address", "devname")
-"""Keys of a line that select devices; all others are tags."""
-
-ROM_FILE = "rom_file"
-"""Not a tag, so that no pool and no API response has the path."""
 _MAX_PATH = 1024
-
-BOOLEAN_TAGS = ("managed", "live_migratable", "one_time_use")
-PROVIDER_TAGS = ("resource_class", "traits", "rp_uuid", "rp_uuids")
-"""Tags that describe a device to Placement. They do not separate pools."""
-
-KNOWN_TAGS = (*BOOLEAN_TAGS, "resource_class", "traits", "physical_network", "trusted", "remote_managed")
 
 Report = Mapping[str, Any]
 """One device as the host reports it: ``address, vendor_id, product_id, dev_type, dev_id, label, numa_node, parent_addr, ...``"""

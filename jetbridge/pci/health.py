@@ -52,22 +52,36 @@ def allowed_by(specs: Sequence[DeviceSpec], reports: Reports) -> dict[str, Devic
 
 
 def undeliverable(
-    reports: Reports, allowed: Mapping[str, DeviceSpec], states: Mapping[str, DeviceState]
+    reports: Reports,
+    allowed: Mapping[str, DeviceSpec],
+    states: Mapping[str, DeviceState],
+    accelerators: Collection[str] = (),
 ) -> dict[str, Problem]:
-    """Return the problem of each allowed function with which a guest could not start."""
+    """Return the problem of each function with which a guest could not start, whichever service assigns it.
+
+    ``allowed`` are offered to aliases and ports. The accelerator service assigns ``accelerators`` one by one, managed.
+    """
     unmanaged = {address for address, spec in allowed.items() if spec.tags.get("managed") == "false"}
-    detachable = {address for address in allowed.keys() - unmanaged if not reports[address].get("parent_addr")}
+    whole_cards = {address for address in allowed if not reports[address].get("parent_addr")}
     problems = {}
-    for address, spec in allowed.items():
-        report, state = reports[address], states.get(address, DeviceState())
+    for address in (*accelerators, *allowed):
+        report, state, spec = reports[address], states.get(address, DeviceState()), allowed.get(address)
         problem = not_responding(address, state) or no_iommu_group(report)
-        if problem is None and not works_without_vfio(address, reports, spec):
-            problem = _driver_problem(report, state, managed=address not in unmanaged) or group_not_viable(
-                address, reports, () if report.get("parent_addr") else detachable
-            )
+        if not (spec and works_without_vfio(address, reports, spec)):
+            detachable = whole_cards - unmanaged if address in whole_cards else ()
+            problem = problem or _vfio_problem(address, reports, state, detachable, managed=address not in unmanaged)
         if problem is not None:
             problems[address] = problem
-    return problems
+    return _shared_groups(reports, accelerators, allowed) | problems
+
+
+def _vfio_problem(
+    address: str, reports: Reports, state: DeviceState, detachable: Collection[str], *, managed: bool
+) -> Problem | None:
+    if reports[address]["dev_type"] == "vdpa":
+        fix = "Offer it to ports of type vdpa with [pci]device_spec, or delete the vDPA device."
+        return Problem("vdpa", f"{address} carries a vDPA device, so a guest cannot get the function itself.", fix)
+    return _driver_problem(reports[address], state, managed=managed) or group_not_viable(address, reports, detachable)
 
 
 def works_without_vfio(address: str, reports: Reports, spec: DeviceSpec) -> bool:
@@ -102,7 +116,7 @@ def _driver_problem(report: Report, state: DeviceState, *, managed: bool) -> Pro
             "no_vgpu_type",
             f"{address} has no vGPU type.",
             f"Write an id from creatable_vgpu_types to /sys/bus/pci/devices/{address}/nvidia/current_vgpu_type,"
-            " or offer the card with [devices]enabled_mdev_types instead of [pci]device_spec.",
+            " or offer the card with [devices]enabled_mdev_types instead of device_spec.",
         )
     if managed or state.has_vgpu_type or is_vfio(report["driver"]):
         return None
@@ -136,20 +150,18 @@ def group_not_viable(address: str, reports: Reports, detachable: Collection[str]
     return None
 
 
-def accelerator_problems(reports: Reports, accelerators: Collection[str], pci: Collection[str]) -> dict[str, Problem]:
-    """Return the problems of functions that the accelerator service assigns. It assigns at most one of a group."""
+def _shared_groups(reports: Reports, accelerators: Collection[str], pci: Collection[str]) -> dict[str, Problem]:
+    """The accelerator service assigns at most one function of an IOMMU group."""
     problems = {}
     for address in accelerators:
-        problem = no_iommu_group(reports[address]) or group_not_viable(address, reports, ())
         for member in group_members(address, reports):
-            if problem is None and (member in pci or (member in accelerators and member < address)):
-                problem = Problem(
+            if member in pci or (member in accelerators and member < address):
+                problems[address] = Problem(
                     "group_shared",
                     f"{address} shares IOMMU group {reports[address]['iommu_group']} with {member}.",
                     "Offer both with [pci]device_spec, or move one card to a slot with its own group.",
                 )
-        if problem is not None:
-            problems[address] = problem
+                break
     return problems
 
 

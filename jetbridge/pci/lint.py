@@ -2,22 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from jetbridge.pci.address import ANY, FIELDS, GlobPattern
-from jetbridge.pci.device_spec import KNOWN_TAGS, ROM_FILE, SELECTORS, DeviceSpec, Report, first_match
+from jetbridge.pci.address import ANY, GlobPattern
+from jetbridge.pci.device_spec import DeviceSpec, Report, first_match
+from jetbridge.pci.keys import KNOWN_KEYS, KNOWN_TAGS
+from jetbridge.pci.mistakes import mistakes_of
 from jetbridge.pci.parsing import nearest
 from jetbridge.reasons import some
 
-ALIAS_FIELDS = {
-    "name": "name",
-    "device_type": "device_type",
-    "dev_type": "device_type",
-    "numa_policy": "numa_policy",
-    "numa_node": "numa_policy",
-}
-"""Keys that select nothing as device_spec tags, mapped to the corresponding ``[pci]alias`` field."""
+ALIAS_FIELDS = ("name", "numa_policy")
+"""Fields of ``[pci]alias`` that are only tags in device_spec."""
 
 
 @dataclass(frozen=True)
@@ -54,33 +50,41 @@ def shadowed_specs(specs: Sequence[DeviceSpec], reports: Sequence[Report] | None
 
 @dataclass(frozen=True)
 class SuspiciousKey:
-    """A key that is valid as a private tag, but probably a mistake. ``nearest`` is the key that was probably meant."""
+    """An unknown key that deserves a finding. ``nearest`` is the key that was probably meant.
+
+    With ``withholds``, it is a mistake, and its line offers no further device. Otherwise it counts as a private tag.
+    """
 
     spec: DeviceSpec
     key: str
     nearest: str | None
-    text: str
+    cause: str
+    fix: str
+    withholds: bool = False
+
+    @property
+    def text(self) -> str:
+        return f"device_spec line {self.spec.position} {self.spec.text}: {self.cause}"
 
 
 def suspicious_keys(specs: Sequence[DeviceSpec]) -> list[SuspiciousKey]:
     """Return keys such as ``vendorid`` or ``physical_networks``, in order. Tags that resemble no known key pass."""
-    found = []
-    for spec in specs:
-        for key in spec.tags:
-            if key in ALIAS_FIELDS:
-                text = f"{ALIAS_FIELDS[key]} belongs in [pci]alias, in [pci]device_spec {key} selects nothing"
-                found.append(_suspicious(spec, key, None, text))
-            elif key not in KNOWN_TAGS and (near := nearest(key, (*SELECTORS, *KNOWN_TAGS, ROM_FILE), cutoff=0.8)):
-                found.append(_suspicious(spec, key, near, f"{key} is not a known key, {near} is"))
-        for key in spec.ignored_keys:
-            near = nearest(key, FIELDS)
-            text = f"key {key} of address is ignored, known are domain, bus, slot and function"
-            found.append(_suspicious(spec, key, near, text))
-    return found
+    return [key for spec in specs for key in _suspicious_keys_of(spec)]
 
 
-def _suspicious(spec: DeviceSpec, key: str, near: str | None, text: str) -> SuspiciousKey:
-    return SuspiciousKey(spec=spec, key=key, nearest=near, text=f"device_spec line {spec.position} {spec.text}: {text}")
+def _suspicious_keys_of(spec: DeviceSpec) -> Iterator[SuspiciousKey]:
+    mistakes = list(mistakes_of(spec))
+    for mistake in mistakes:
+        yield SuspiciousKey(spec, *mistake, withholds=True)
+    explained = {*KNOWN_TAGS, *(mistake.key for mistake in mistakes)}
+    for key in spec.tags:
+        if key in explained:
+            continue
+        if key in ALIAS_FIELDS:
+            cause = f"{key} belongs in [pci]alias, in [pci]device_spec {key} selects nothing"
+            yield SuspiciousKey(spec, key, None, cause, f"remove {key}")
+        elif near := nearest(key, KNOWN_KEYS, cutoff=0.8):
+            yield SuspiciousKey(spec, key, near, f"{key} is only a private tag, and resembles {near}", "rename it")
 
 
 _FirstMatches = Sequence[tuple[str, DeviceSpec | None]]

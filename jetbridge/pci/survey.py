@@ -26,7 +26,10 @@ Records = Mapping[str, HealthRecord]
 
 @dataclass(frozen=True)
 class Survey:
-    """``states`` covers the functions of every device kind, and their PFs. ``accelerators`` are assigned whole."""
+    """``states`` covers the functions of every device kind, and their PFs. ``accelerators`` are assigned whole.
+
+    ``misconfigured`` are the functions that a mistake in the configuration withholds.
+    """
 
     host: str
     reports: Reports
@@ -35,6 +38,7 @@ class Survey:
     states: Mapping[str, DeviceState]
     fabric: Fabric
     usage: Mapping[str, Usage] = field(default_factory=dict)
+    misconfigured: Mapping[str, Problem] = field(default_factory=dict)
 
 
 def apply_survey(
@@ -95,6 +99,7 @@ def _problems(survey: Survey, devices: Devices, records: Records) -> dict[str, P
         **_split_units(devices),
         **survey.fabric.problems,
         **undeliverable(Facts(reports, survey.states, survey.usage), survey.allowed, survey.accelerators),
+        **survey.misconfigured,
     }
     for address, state in survey.states.items():
         if problem := records[address].hold or health.not_responding(address, state):

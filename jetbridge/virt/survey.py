@@ -8,7 +8,9 @@ from jetbridge.pci.assessment import related
 from jetbridge.pci.device_spec import DeviceSpec
 from jetbridge.pci.health import allowed_by
 from jetbridge.pci.iommu import Report, Reports
+from jetbridge.pci.mistakes import withheld_by_lines, withheld_by_options
 from jetbridge.pci.nvlink import Fabric
+from jetbridge.pci.problem import Problem
 from jetbridge.pci.survey import Survey
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.device_state import device_state
@@ -26,11 +28,14 @@ def read_survey(
     *,
     watched: Collection[str] = (),
     whole: Collection[str] = (),
+    ignored_options: Sequence[str] = (),
+    misconfigured: Mapping[str, Problem] | None = None,
 ) -> Survey:
     """Survey the functions that ``specs`` allow. Raises ``HypervisorError``.
 
     ``watched`` are further functions whose health matters, such as the parents of vGPUs. ``whole`` are the accelerators
-    that guests get whole. ``cpu_nodes`` is the result of ``nearest_cpu_nodes``.
+    that guests get whole. ``cpu_nodes`` is the result of ``nearest_cpu_nodes``. ``ignored_options`` is
+    ``Settings.ignored_restrictions``, and ``misconfigured`` are the functions that a mistake withholds from other kinds.
     """
     reports = {address: _with_locality(report, fabric.groups, cpu_nodes) for address, report in reports.items()}
     allowed = allowed_by(specs, reports)
@@ -39,7 +44,12 @@ def read_survey(
     files = read_ahead(files, "health and usage")
     states = {address: device_state(reports[address], files) for address in sorted(functions)}
     usage = read_usage(related({*allowed, *whole}, reports), files)
-    return Survey(host, reports, allowed, whole, states, fabric, usage)
+    withheld = {
+        **{address: problem for address, problem in (misconfigured or {}).items() if address not in allowed},
+        **withheld_by_options(ignored_options, ("[pci]",), allowed),
+        **withheld_by_lines(specs, reports.values()),
+    }
+    return Survey(host, reports, allowed, whole, states, fabric, usage, withheld)
 
 
 def _with_locality(report: Report, groups: Mapping[str, str], cpu_nodes: Mapping[int, int | None]) -> Report:

@@ -367,9 +367,9 @@
     jetbridge.conf: |
       [mdev_nvidia-35]
       device_address = 0000:84:00.0
-  settings: {}
+  settings: {ignored_restrictions: ["[mdev_nvidia-35]device_address"]}
   warnings:
-    - '\[mdev_nvidia-35\]device_address is not known and has no effect; did you mean \[mdev_nvidia-35\]device_addresses\?'
+    - '\[mdev_nvidia-35\]device_address is not known .* no further device .* write \[mdev_nvidia-35\]device_addresses'
 
 - name: a configured database
   files:

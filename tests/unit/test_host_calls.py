@@ -93,13 +93,13 @@ def test_a_hosts_options_cross_the_link_and_the_controllers_own_are_not_inherite
         "mdev_nvidia-1": {"max_instances": 2},
         "share_data": {"path": "/data", "projects": "*"},
     }
-    host = apply_overrides(Settings(), options, "file")
-    sent = json.dumps(sides.reported(host))
+    host = apply_overrides(Settings(ignored_restrictions=("[pci]exclude_list",)), options, "file")
+    sent = json.dumps(sides.report_of(host))
     controller = Settings(cpu_dedicated_set="0-3", service_down_time=7)
     seen = sides.of_joined_host(controller, "h", json.loads(sent), has_cleaner=True, has_fmpm=False)
     assert "/opt/wipe" not in sent
     assert (seen.cpu_dedicated_set, seen.service_down_time, seen.pci_cleaner) == (None, 7, sides.ON_THE_HOST)
-    for name in ("pci_device_spec", "enabled_mdev_types", "mdev_types", "shares"):
+    for name in ("pci_device_spec", "enabled_mdev_types", "mdev_types", "shares", "ignored_restrictions"):
         assert getattr(seen, name) == getattr(host, name)
 
 

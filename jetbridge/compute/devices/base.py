@@ -25,6 +25,7 @@ from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.fit import Choice
 from jetbridge.pci.iommu import Report
+from jetbridge.pci.problem import Problem
 from jetbridge.pci.renumber import Moves
 from jetbridge.pci.start_failures import Cards
 from jetbridge.pci.survey import Survey
@@ -87,6 +88,8 @@ class Scan:
     """The PCI functions whose health the drivers need."""
     whole: frozenset[str] = frozenset()
     """The PCI functions that a kind other than PCI passthrough assigns as whole devices, such as accelerators."""
+    misconfigured: Mapping[str, Problem] = field(default_factory=dict)
+    """The functions that a mistake in the configuration withholds from those kinds."""
     survey: Survey | None = None
     """The health check results for the functions in ``watched``."""
 

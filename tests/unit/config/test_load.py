@@ -152,6 +152,7 @@ def test_every_setting_has_an_option_and_a_help_that_explains() -> None:
     fields = {field.name for field in dataclasses.fields(Settings)} - {
         "origins",
         "config_files",
+        "ignored_restrictions",
         *(family.field for family in FAMILIES),
     }
     assert {setting.field for setting in SETTINGS} == fields

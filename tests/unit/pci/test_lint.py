@@ -175,28 +175,47 @@ def test_a_pfs_line_matches_its_vfs_too() -> None:
         ('{"Managed": "no"}', "Managed", "managed"),
         ('{"resource_clas": "X"}', "resource_clas", "resource_class"),
         ('{"dev_name": "ens1"}', "dev_name", "devname"),
+        ('{"device_id": "20b5"}', "device_id", "product_id"),
+        ('{"deviceID": "0x20b5"}', "deviceID", "product_id"),
+        ('{"device": "20b5"}', "device", "product_id"),
+        ('{"prodcut_id": "20b5"}', "prodcut_id", "product_id"),
+        ('{"vendor": "10de"}', "vendor", "vendor_id"),
+        ('{"pci_address": "0000:3b:00.0"}', "pci_address", "address"),
+        ('{"physnet": "n1"}', "physnet", "physical_network"),
+        ('{"one-time-use": true}', "one-time-use", "one_time_use"),
     ],
 )
 def test_a_misspelt_key_is_named_with_the_nearest(line: str, key: str, nearest: str) -> None:
     (found,) = suspicious_keys(specs(BROAD, line))
-    assert (found.spec.position, found.key, found.nearest) == (2, key, nearest)
+    assert (found.spec.position, found.key, found.nearest, found.withholds) == (2, key, nearest, True)
     assert found.text == f"device_spec line 2 {line}: {key} is not a known key, {nearest} is"
 
 
+@pytest.mark.parametrize("key", ["name", "numa_policy"])
+def test_an_alias_key_in_device_spec_is_reported(key: str) -> None:
+    (found,) = suspicious_keys(specs(f'{{"{key}": "x"}}'))
+    assert (found.key, found.nearest, found.withholds) == (key, None, False)
+    assert found.text.endswith(f": {key} belongs in [pci]alias, in [pci]device_spec {key} selects nothing")
+
+
 @pytest.mark.parametrize(
-    ("key", "of_alias"),
+    "key", ["device_type", "dev_type", "numa_node", "exclude", "exclude_list", "blacklist", "subsystem_device_id"]
+)
+def test_a_restriction_that_would_be_ignored_is_a_mistake(key: str) -> None:
+    (found,) = suspicious_keys(specs(f'{{"{key}": "x"}}'))
+    assert (found.key, found.nearest, found.withholds) == (key, None, True)
+    assert found.text.endswith(f": {key} does not restrict what device_spec selects")
+
+
+@pytest.mark.parametrize(
+    "tag",
     [
-        ("name", "name"),
-        ("device_type", "device_type"),
-        ("dev_type", "device_type"),
-        ("numa_policy", "numa_policy"),
-        ("numa_node", "numa_policy"),
+        *('"manager": "alice"', '"managed_by": "ops"', '"project_id": "p1"', '"vendor": "nvidia"', '"model": "a100"'),
+        *('"slot": "3"', '"class": "gold"', '"exclusive": "yes"', '"block": "b"', '"device_name": "A100"'),
     ],
 )
-def test_an_alias_key_in_device_spec_is_reported(key: str, of_alias: str) -> None:
-    (found,) = suspicious_keys(specs(f'{{"{key}": "x"}}'))
-    assert (found.key, found.nearest) == (key, None)
-    assert found.text.endswith(f": {of_alias} belongs in [pci]alias, in [pci]device_spec {key} selects nothing")
+def test_a_private_tag_that_resembles_a_key_withholds_nothing(tag: str) -> None:
+    assert not any(found.withholds for found in suspicious_keys(specs(f"{{{tag}}}")))
 
 
 def test_an_ignored_address_key_is_reported() -> None:

@@ -42,6 +42,7 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import ObservedProvider
 from jetbridge.pci.iommu import Report
+from jetbridge.pci.mistakes import withheld_by_options
 from jetbridge.pci.start_failures import Cards
 from jetbridge.pci.used import is_drive
 from jetbridge.virt.guest import GuestDevices, MdevHostdev, PciHostdev, read_address
@@ -66,7 +67,13 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders, ExchangesC
             return scan
         matched = {report["address"]: spec for report in scan.reports or () if (spec := first_match(specs, report))}
         passed_through = {address for address, spec in matched.items() if spec.mdev_type is None}
-        return replace(scan, watched=scan.watched.union(matched), whole=scan.whole | passed_through)
+        misconfigured = {
+            **{address: problem for address, problem in scan.misconfigured.items() if address not in matched},
+            **withheld_by_options(self.host.settings.ignored_restrictions, ("[accelerator]",), matched),
+            **{address: spec.problem for address, spec in matched.items() if spec.problem},
+        }
+        watched = scan.watched.union(matched)
+        return replace(scan, watched=watched, whole=scan.whole | passed_through, misconfigured=misconfigured)
 
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
         host, reports = self.host, scan.reports or ()

@@ -69,7 +69,16 @@ def examine(host: AgentHost, scan: Scan) -> Scan:
     reports = {row["address"]: row for row in scan.reports or ()}
     fabric, nodes = partitions.read_fabric(host, reports), nearest_cpu_nodes(host.connection.capabilities())
     survey = read_survey(
-        host.name, reports, host.files, host.specs.refresh(), fabric, nodes, watched=scan.watched, whole=scan.whole
+        host.name,
+        reports,
+        host.files,
+        host.specs.refresh(),
+        fabric,
+        nodes,
+        watched=scan.watched,
+        whole=scan.whole,
+        ignored_options=host.settings.ignored_restrictions,
+        misconfigured=scan.misconfigured,
     )
     return replace(scan, reports=list(survey.reports.values()), survey=survey)
 

@@ -44,6 +44,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.provider import ObservedProvider
 from jetbridge.model.verdict import Selection
 from jetbridge.pci.iommu import Report, is_gpu
+from jetbridge.pci.mistakes import VGPU_SECTIONS, withheld_by_options
 from jetbridge.pci.renumber import Moves, new_address
 from jetbridge.pci.start_failures import Cards
 from jetbridge.virt.guest import GuestDevices
@@ -64,9 +65,12 @@ class VgpuDriver(DeviceDriver, DiscoversDevices, HasProviders, PlansReservation,
     def examine(self, scan: Scan) -> Scan:
         if not self.host.settings.enabled_mdev_types:
             return scan
-        parents = {each.address for each in host_vgpus(scan.documents or (), self.host.files).parents if each.address}
+        parents = [parent for parent in host_vgpus(scan.documents or (), self.host.files).parents if parent.address]
         gpus = {report["address"] for report in scan.reports or () if is_gpu(report)}  # their VFs may appear later
-        return replace(scan, watched=scan.watched | parents | gpus)
+        watched = scan.watched | {parent.address for parent in parents} | gpus
+        functions = (address for parent in parents for address in (parent.address, parent.card_address))
+        withheld = withheld_by_options(self.host.settings.ignored_restrictions, VGPU_SECTIONS, functions)
+        return replace(scan, watched=watched, misconfigured={**scan.misconfigured, **withheld})
 
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
         documents = scan.documents and restore_vgpus(self.host, node.id, scan.documents)
