@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from jetbridge.model.gpu_report import ReportedGpu
+from jetbridge.model.job_advice import sparing_job
 from jetbridge.model.load import REPORT_KEY, reports_load
 from jetbridge.model.server import PowerState, Server
 
@@ -86,15 +87,6 @@ _CAUSES = {
     ),
     "unknown-condition": (State.UNKNOWN, "The guest's reporter is from a later release. Upgrade Jetbridge."),
 }
-_WATCH_JOB = "The job goes on, and `jetbridge logs {server}` shows whether it still works."
-_DURING_A_JOB = {
-    "unmapped": "The guest could not map the GPU's memory, so no driver can run it.",
-    "driver-failed": "The GPU's driver is loaded, but fails. In the guest, run `sudo dmesg | grep NVRM`.",
-    "mismatch": "The driver's libraries were upgraded, so no new program can use the GPU until the next start.",
-    "no-response": "The GPU does not respond. Tell an administrator.",
-    "missing": "The guest does not see the GPU. Tell an administrator.",
-}
-"""The usual advice is a stop or a reboot, which would end the job."""
 _FAULTS = ("unmapped", "driver-failed", "mismatch", "no-response")
 _INSTALL_DRIVER = {
     _NVIDIA: "Install NVIDIA's driver in the guest, and reboot it. A vGPU needs NVIDIA's vGPU guest driver.",
@@ -152,8 +144,7 @@ def _code(gpu: ReportedGpu) -> str:
 
 def _status(server: Server, code: str, gpu: ReportedGpu | HeldGpu) -> GpuStatus:
     state, message = _CAUSES[code]
-    if server.has_open_job and code in _DURING_A_JOB:
-        message = f"{_DURING_A_JOB[code]} {_WATCH_JOB}"
     driver, vendor_id = (gpu.driver, gpu.vendor_id) if isinstance(gpu, ReportedGpu) else (None, "")
     install = _INSTALL_DRIVER.get(vendor_id, "Install its vendor's driver in the guest.")
-    return GpuStatus(state, code, message.format(server=server.uuid, driver=driver, install=install), gpu)
+    message = message.format(server=server.uuid, driver=driver, install=install)
+    return GpuStatus(state, code, sparing_job(server, code, message), gpu)

@@ -11,6 +11,7 @@ from jetbridge.model import gpu_state, kernel_panic, rocm
 from jetbridge.model.cuda import Compute, compute_of
 from jetbridge.model.gpu_state import GpuStatus
 from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.job_advice import sparing_job
 from jetbridge.model.recipe_report import (
     BOOT,
     COMPILER,
@@ -242,19 +243,6 @@ _READY: Status[ReadinessState] = Status("ready", "ready", "The guest is ready.")
 _REPORTER_DELAY = timedelta(seconds=45)
 _NEW_DRIVER = "The driver has just been loaded. The GPU's next report comes within a minute or two."
 
-_ENDS_A_JOB = re.compile(r"\b(reboot|stop|new-driver|upgrade-hardware|boot that kernel)\b", re.IGNORECASE)
-_AFTER_THE_JOB = "Wait for the end of the server's job before any reboot, stop or change of driver."
-
-
-def sparing_job(server: Server, message: str) -> str:
-    """Return a message about the guest, and put off its advice if that would end the server's job.
-
-    The words decide, because agents of any release store their warnings as text, often before the job exists.
-    """
-    if server.has_open_job and _ENDS_A_JOB.search(message):
-        return f"{message} {_AFTER_THE_JOB}"
-    return message
-
 
 def recipe_statuses(server: Server, project_id: str | None, now: datetime) -> dict[str, Status[RecipeState]]:
     """Return the status of each recipe that the server asks for, for a reader in this project.
@@ -262,7 +250,7 @@ def recipe_statuses(server: Server, project_id: str | None, now: datetime) -> di
     Commands take a name for a server of the reader's project, so the advice for any other has its ID.
     """
     key = _key(server, project_id)
-    return {name: _recipe_status(key, name, _result(server, name, now)) for name in requested(server.metadata)}
+    return {name: _recipe_status(server, key, name, _result(server, name, now)) for name in requested(server.metadata)}
 
 
 def compute(server: Server, recipes: Mapping[str, Status[RecipeState]], gpu: GpuStatus | None) -> Compute:
@@ -358,7 +346,7 @@ def readiness(
     # The recipes go on after failed user data, and a command waits for them. Their own failure says more.
     if worst.code == _USER_DATA_FAILED and status.state not in ("ready", "unknown"):
         return status
-    return Status("failed", worst.code, worst.message)
+    return Status("failed", worst.code, sparing_job(server, worst.code, worst.message))
 
 
 def _of_recipes_and_gpus(
@@ -416,9 +404,9 @@ def _result(server: Server, name: str, now: datetime) -> str:
     return code if code == "waiting" else "stalled"
 
 
-def _recipe_status(key: str, name: str, code: str) -> Status[RecipeState]:
+def _recipe_status(server: Server, key: str, name: str, code: str) -> Status[RecipeState]:
     state, message = _RESULTS.get(code) or ("failed", _FAILURES[code])
-    return Status(state, code, _filled(message, key, name))
+    return Status(state, code, sparing_job(server, code, _filled(message, key, name)))
 
 
 def _filled(message: str, key: str, recipe: str) -> str:

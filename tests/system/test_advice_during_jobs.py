@@ -55,7 +55,7 @@ def test_a_failed_gpu_points_to_the_jobs_log(site):
         state = site.view(server)["gpu_state"]
         assert state["code"] == code
         assert f"jetbridge logs {server}" in state["message"]
-        assert not any(word in state["message"].lower() for word in ("stop", "reboot"))
+        assert state["message"].count(WAIT_FIRST) == 1
 
 
 def advice_in(view):

@@ -17,6 +17,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.gpu_report import MAX_SILENCE, ReportedGpu, gpus_in
 from jetbridge.model.gpu_state import GpuStatus, HeldGpu
 from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.job_advice import sparing_job
 from jetbridge.model.recipes import RECIPES
 from jetbridge.model.server import Footprint, PowerState, Server
 from jetbridge.views.guests import GuestCause, GuestGpu, GuestState, GuestWarningView
@@ -61,23 +62,25 @@ def _state(
     gpus = [readiness.with_driver_recipe(server, each, recipes, latest.sampled_at) for each in gpus]
     worst = gpu_state.worst(gpus) if gpus else None
     compute = readiness.compute(server, recipes, worst)
-    gpu_views = [_gpu_view(server, each, held) for each in gpus]
+    gpu_views = [_gpu_view(each, held) for each in gpus]
     ready = readiness.readiness(server, recipes, worst, now, faults)
     return {
-        "gpu_state": {"state": worst.state.value, **_cause(server, worst), "gpus": gpu_views} if worst else None,
+        "gpu_state": {"state": worst.state.value, **_cause(worst), "gpus": gpu_views} if worst else None,
         "recipes": [
-            {"name": name, "title": RECIPES[name].title, "state": each.state, **_cause(server, each)}
+            {"name": name, "title": RECIPES[name].title, "state": each.state, **_cause(each)}
             for name, each in recipes.items()
         ],
-        "readiness": {"state": ready.state, **_cause(server, ready)},
+        "readiness": {"state": ready.state, **_cause(ready)},
         "cuda_version": compute.cuda_version,
         "pytorch_install": compute.pytorch_install,
-        "guest_warnings": [{**each, "message": readiness.sparing_job(server, each["message"])} for each in warnings],
+        "guest_warnings": [
+            {**each, "message": sparing_job(server, each["code"], each["message"])} for each in warnings
+        ],
     }
 
 
-def _cause(server: Server, status: readiness.Status[Any] | GpuStatus) -> GuestCause:
-    return {"code": status.code, "message": readiness.sparing_job(server, status.message)}
+def _cause(status: readiness.Status[Any] | GpuStatus) -> GuestCause:
+    return {"code": status.code, "message": status.message}
 
 
 def _is_current(server: Server, latest: load.Latest, now: datetime) -> bool:
@@ -86,7 +89,7 @@ def _is_current(server: Server, latest: load.Latest, now: datetime) -> bool:
     return is_running and now < max(latest.valid_until, latest.sampled_at + MAX_SILENCE)
 
 
-def _gpu_view(server: Server, status: GpuStatus, held: Sequence[HeldGpu]) -> GuestGpu:
+def _gpu_view(status: GpuStatus, held: Sequence[HeldGpu]) -> GuestGpu:
     gpu = status.gpu
     if isinstance(gpu, ReportedGpu):
         name, address, driver = product_name(gpu.vendor_id, gpu.product_id), gpu.address, gpu.driver
@@ -99,7 +102,7 @@ def _gpu_view(server: Server, status: GpuStatus, held: Sequence[HeldGpu]) -> Gue
         "guest_address": address,
         "driver": driver,
         "state": status.state.value,
-        **_cause(server, status),
+        **_cause(status),
     }
 
 
