@@ -77,7 +77,7 @@ def _template(kind: type[errors.JetbridgeError]) -> str:
 
 def error_codes() -> Iterator[str]:
     yield "# Errors"
-    yield "Codes are stable. Errors in background work appear in the server's fault, its actions and the log."
+    yield "Codes are stable. A response has its code in the header `Jetbridge-Error-Code`. Errors in background work appear in the server's fault, its actions and the log."
     kinds = {
         kind for kind in vars(errors).values() if isinstance(kind, type) and issubclass(kind, errors.JetbridgeError)
     }

@@ -85,14 +85,15 @@ def fault(
 ) -> JSONResponse:
     """Build an error response in the format of the API that serves ``path``.
 
-    ``code`` names the kind of error, in the formats that have a field for it. The ``sentence`` stands beside the message.
+    ``code`` names the kind of error, in a header and in the formats that have a field for it. The ``sentence`` stands beside the message.
     """
     prefix = "/" + path.lstrip("/").partition("/")[0]
     body = SHAPES.get(prefix, _plain)(status, code or COMPUTE_NAMES.get(status, "error"), printable(message))
     if sentence is not None and prefix in _SENTENCE_FIELDS:
         beside_message = body if "message" in body else next(iter(body.values()))
         beside_message[_SENTENCE_FIELDS[prefix]] = sentence.view()
-    return JSONResponse(body, status_code=status, headers=dict(headers) if headers else None)
+    named = {"Jetbridge-Error-Code": code} if code else {}
+    return JSONResponse(body, status_code=status, headers={**(headers or {}), **named})
 
 
 def retry_after(error: JetbridgeError) -> dict[str, str]:

@@ -140,6 +140,7 @@ def _is_text(argument: str) -> bool:
 
 def _other_error(error: Exception) -> int:
     from jetbridge.errors import JetbridgeError
+    from jetbridge.sentences.prose import closed
 
     if isinstance(error, JetbridgeError):
         return _fail(error.message, NOT_FOUND if error.http_status == 404 else FAILURE)
@@ -150,14 +151,9 @@ def _other_error(error: Exception) -> int:
         text = message()
         if not text:
             return USAGE
-        end = "" if text.endswith(("?", ".")) else "."
-        if "unexpected extra argument" in text and command in slips.FOR_EXTRA_ARGUMENT:
-            end += f" {slips.FOR_EXTRA_ARGUMENT[command]}"
-        if text.startswith("No such option") and command == "jetbridge run":
-            end += f" {slips.FOR_EXTRA_ARGUMENT[command]}"
-        if text.startswith("No such command") and command in slips.FOR_SUBCOMMAND:
-            end += f" {slips.FOR_SUBCOMMAND[command]}"
-        return _fail(f"{text}{end} See `{command} --help`", int(getattr(error, "exit_code", USAGE)))
+        advice = slips.for_usage_error(type(error).__name__, command)
+        parts = (closed(text), advice, f"See `{command} --help`")
+        return _fail(" ".join(filter(None, parts)), int(getattr(error, "exit_code", USAGE)))
     if type(error).__name__ == "Abort":
         return INTERRUPTED
     if os.environ.get("JETBRIDGE_DEBUG"):

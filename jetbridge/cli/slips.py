@@ -62,3 +62,10 @@ FOR_EXTRA_ARGUMENT = {
     "jetbridge run": "Write -- before the command, as in `jetbridge run train -- python train.py`.",
     **{f"jetbridge {verb}": "Name one server at a time." for verb in ("stop", "start")},
 }
+
+
+def for_usage_error(error_class: str, command: str) -> str | None:
+    """Return the advice for an error of the parser. An extra argument and an unknown command are a plain UsageError."""
+    if error_class == "UsageError" or (error_class, command) == ("NoSuchOption", "jetbridge run"):
+        return FOR_EXTRA_ARGUMENT.get(command) or FOR_SUBCOMMAND.get(command)
+    return None

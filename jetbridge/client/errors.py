@@ -17,17 +17,24 @@ class ClientError(Exception):
     """A request that was refused, or could not be made. ``code`` is one of the kinds above.
 
     ``sentence`` is the API's short explanation, and ``headline`` is one from the client. With either, ``message`` is
-    the detail.
+    the detail. ``service_code`` is the service's stable name for its refusal, such as ``ServerNotFound``.
     """
 
     def __init__(
-        self, message: str, code: int = FAILURE, *, headline: str = "", sentence: SentenceView | None = None
+        self,
+        message: str,
+        code: int = FAILURE,
+        *,
+        headline: str = "",
+        sentence: SentenceView | None = None,
+        service_code: str | None = None,
     ) -> None:
         super().__init__(message)
         self.message = message
         self.code = code
         self.headline = headline
         self.sentence = sentence
+        self.service_code = service_code
 
 
 class ServiceBusy(ClientError):

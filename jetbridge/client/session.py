@@ -20,6 +20,7 @@ from jetbridge.client.errors import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, Clie
 from jetbridge.client.lost_replies import AcceptedWithoutReply, NoReply
 from jetbridge.client.polling import OnOutage, outlast
 from jetbridge.client.proxies import proxy_for
+from jetbridge.sentences.prose import with_fix
 
 if TYPE_CHECKING:
     import ssl
@@ -32,9 +33,8 @@ TIMEOUT_SECONDS = 70.0
 """Longer than the service's timeout for a host, so that the service's own error arrives."""
 
 _LIST_HINTS = {
-    "Compute host ": "`jetbridge hosts` lists the existing ones",
-    "Server ": "`jetbridge list` lists those of your project",
-    "Device ": "`jetbridge devices` lists the existing ones",
+    "HostNotFound": " `jetbridge hosts` lists the existing ones",
+    "ServerNotFound": " `jetbridge list` lists those of your project",
 }
 
 _NOT_LOGGED_IN = "You are not logged in. If you have an invitation, run `jetbridge login`."
@@ -340,18 +340,19 @@ class Session:
         message = _message(body) or f"{self.base} answered {response.status_code}"
         if response.status_code == 401:
             return self._credentials_error(message)
+        code = _service_code(response, body)
         if response.status_code == 404:
-            return ClientError(message + _list_command_hint(message), NOT_FOUND)
-        if response.status_code in _BUSY_STATUSES:
-            return ServiceBusy(message, sentence=_sentence(body))
-        return ClientError(message, sentence=_sentence(body))
+            code = code or ("HostNotFound" if message.startswith("Compute host ") else None)
+            return ClientError(message + _LIST_HINTS.get(code or "", ""), NOT_FOUND, service_code=code)
+        kind = ServiceBusy if response.status_code in _BUSY_STATUSES else ClientError
+        return kind(message, sentence=_sentence(body), service_code=code)
 
     def _credentials_error(self, message: str) -> ClientError:
         hint = "set JETBRIDGE_USER and JETBRIDGE_PASSWORD" if not self.user else f"as user {self.user!r}"
-        fix = ""
+        text = f"{self.base} refused the credentials, {hint}: {message}"
         if self.user and self.base.startswith("https:"):
-            fix = f". If the password has changed, run `jetbridge login {self.base}`"
-        return ClientError(f"{self.base} refused the credentials, {hint}: {message.rstrip('.')}{fix}", FAILURE)
+            text = with_fix(text, f"if the password has changed, run `jetbridge login {self.base}`")
+        return ClientError(text, service_code="Unauthorized")
 
     def _proxy_error(self, error: BaseException) -> ClientError:
         return ClientError(
@@ -368,14 +369,6 @@ class Session:
         )
 
 
-def _list_command_hint(message: str) -> str:
-    """Return a hint that names the list command for the object of a not-found message."""
-    for noun, hint in _LIST_HINTS.items():
-        if message.startswith(noun) and message.endswith("could not be found."):
-            return f" {hint}"
-    return ""
-
-
 def segment(text: str) -> str:
     """Quote ``text`` as one segment of a URL path."""
     return quote(text, safe="")
@@ -389,6 +382,13 @@ def _message(body: Any) -> str | None:
         if isinstance(value, Mapping) and isinstance(value.get("message"), str):
             return str(value["message"])
     return None
+
+
+def _service_code(response: Response, body: Any) -> str | None:
+    """Return the code of a refusal. An older service has it only in the body, and only under /jetbridge."""
+    error = body.get("error") if isinstance(body, Mapping) else None
+    in_body = error.get("code") if isinstance(error, Mapping) else None
+    return response.headers.get("jetbridge-error-code", in_body if isinstance(in_body, str) else None)
 
 
 def _sentence(body: Any) -> SentenceView | None:

@@ -429,7 +429,9 @@ class ComputeAgent:
         for driver in drivers_with(CleansDevices, self.host.drivers):
             with suppress(NotFound):
                 return {"state": driver.clean(address, self._run_long_work, self._report_providers, by_hand=by_hand)}
-        raise NotFound(noun="Device", key=f"{address} of host {self.host.name}")
+        raise NotFound(
+            noun="Device", key=f"{address} of host {self.host.name}", fix="`jetbridge devices` lists the existing ones"
+        )
 
     # --- follow-up work ---
 

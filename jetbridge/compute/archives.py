@@ -23,7 +23,6 @@ from jetbridge.compute.operations import export
 from jetbridge.db import operations, volumes
 from jetbridge.errors import Conflict, HypervisorError, JetbridgeError, NotFound, NotSupported, error_text
 from jetbridge.formats import archive
-from jetbridge.model.backup import BUSY
 from jetbridge.model.context import RequestContext
 from jetbridge.model.firmware import recorded, with_property
 from jetbridge.rpc import payloads, replies
@@ -141,7 +140,7 @@ def _offer_server(
 def _locked_request(host: AgentHost, uuid: str, options: dict[str, Any]) -> Iterator[ExportRequest]:
     with host.locks.try_hold(uuid, LOCK_SECONDS) as free:
         if not free:
-            raise Conflict(BUSY)
+            raise _busy()
         _require_idle(host, uuid)
         claim = store.current_claim(host, uuid)
         ownership.require_folder(host, claim.server)
@@ -149,11 +148,17 @@ def _locked_request(host: AgentHost, uuid: str, options: dict[str, Any]) -> Iter
         yield export.request_for(host, claim, options, with_cinder=False)
 
 
+def _busy() -> Conflict:
+    return Conflict("The server is busy with an operation", fix="retry when that has ended").with_sentence(
+        "refused.busy"
+    )
+
+
 def _require_idle(host: AgentHost, uuid: str) -> None:
     with host.database.read() as conn:
         has_work = any(each.state != "waiting" for each in operations.unfinished(conn, instance_uuid=uuid))
     if has_work or host.locks.is_wanted(uuid):
-        raise Conflict(BUSY)
+        raise _busy()
 
 
 def _volume_request(host: AgentHost, volume_id: str) -> tuple[archive.Manifest, VolumeSource]:

@@ -10,6 +10,7 @@ from jetbridge.errors import BuildAborted, Forbidden, Invalid, NotFound
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.sentences.prose import closed
 from jetbridge.virt.guest.cds import GuestCds, files_in, media_of
 from jetbridge.virt.storage import CD_FILE, OWN_ISO
 
@@ -48,9 +49,7 @@ def provide(host: AgentHost, context: RequestContext, claim: Claim) -> None:
         except (NotFound, Forbidden, Invalid) as error:
             if claim.server.launched_at is None:
                 raise BuildAborted(server=claim.server.uuid, reason=error.message) from error
-            text = (
-                f"The CD drive for image {image_id} stays empty: {error.message.rstrip('.')}. Eject or change the CD."
-            )
+            text = f"The CD drive for image {image_id} stays empty: {closed(error.message)} Eject or change the CD."
             warnings.append(GuestWarning(_EMPTY, text))
     guest_warnings.record(host, context, claim, _EMPTY, warnings)
 

@@ -59,6 +59,7 @@ from jetbridge.model.load import reports_load
 from jetbridge.model.machine_type import family_of, nearest_offered
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
+from jetbridge.sentences.prose import closed
 from jetbridge.virt.capabilities import machine_types, parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
 from jetbridge.virt.connection import DiskRequest
@@ -239,7 +240,7 @@ def _deliver_to_guest(host: AgentHost, context: RequestContext, claim: Claim, dr
             raise Conflict("The host could not update the job on the server's config drive") from error
         if has_job or (has_addresses and not ran_before):
             raise
-        text = f"The guest was started without its new login: {error.message.rstrip('.')}. Each start tries again."
+        text = f"The guest was started without its new login: {closed(error.message)} Each start tries again."
         warnings.append(GuestWarning("login-not-delivered", text))
     if _has_pending_login(server):
         guest_warnings.record(host, context, claim, "login", warnings)

@@ -13,6 +13,7 @@ from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.claim import Claim
 from jetbridge.model.firmware import recorded
 from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.sentences.prose import closed
 from jetbridge.virt.guest.definition import folder_of, has_tpm, nvram_of
 from jetbridge.virt.guest.firmware import firmware_of
 from jetbridge.virt.storage import EMPTY_TPM_STATE, TPM_SAVED
@@ -116,7 +117,7 @@ def back_up(host: AgentHost, server_uuid: str) -> None:
             _copy(host, definition)
     except HypervisorError as error:
         text = (
-            f"Could not copy the firmware state: {error.message.rstrip('.')}. A backup or an evacuation would get an"
+            f"Could not copy the firmware state: {closed(error.message)} A backup or an evacuation would get an"
             " older one. The host keeps trying."
         )
         warnings.append(GuestWarning("firmware-not-copied", text))

@@ -10,6 +10,8 @@ from jetbridge.db import compute_nodes, fleet_health
 from jetbridge.db.compute_nodes import HostProblems
 from jetbridge.errors import HypervisorError, JetbridgeError
 from jetbridge.model.network_problems import BETWEEN_HOSTS, CUTTING_OFF
+from jetbridge.sentences.prose import capitalized, with_fix
+from jetbridge.sentences.remedies import HELPER_FIX
 from jetbridge.virt.connection import HostFiles
 
 logger = logging.getLogger(__name__)
@@ -51,8 +53,11 @@ class HostChecks:
     def run(self) -> None:
         host = self._host
         try:
+            of_helper = helper_problem(host.files)
             found = HostProblems(
-                helper_problem(host.files), _network_problem(host), _bounded_answer(host.files.replaced_code)
+                of_helper and with_fix(capitalized(of_helper), HELPER_FIX),
+                _network_problem(host),
+                _bounded_answer(host.files.replaced_code),
             )
             if self._stored is None:
                 with host.database.read() as conn:

@@ -15,10 +15,11 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.share import SHARE_HINT, Share, requested_shares, usable
 from jetbridge.model.user import stable_id
+from jetbridge.sentences.prose import with_fix
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.guest.spec import Filesystem
 from jetbridge.virt.holders import RUNNING
-from jetbridge.virt.shares import LAUNCHERS
+from jetbridge.virt.shares import LAUNCHERS, share_problem
 
 logger = logging.getLogger(__name__)
 
@@ -112,7 +113,7 @@ def _withdrawn(host: AgentHost, claim: Claim) -> list[str]:
 def _problems(host: AgentHost, given: Iterable[Filesystem]) -> list[str]:
     paths = {each.tag: str(each.folder) for each in given}
     problems = host.connection.shares.problems(paths) if paths else {}
-    return [f"share {name} is unusable: {problem}" for name, problem in problems.items()]
+    return [f"share {name} is unusable: {with_fix(*share_problem(name, code))}" for name, code in problems.items()]
 
 
 def _shares_in(xml: str) -> set[Filesystem]:

@@ -75,7 +75,7 @@ def of_this_machine(options: Options) -> Inventory:
         except HypervisorUnavailable as error:
             if ("libvirt", "connection_uri") in settings.origins:
                 raise
-            cause = error.facts["reason"].partition(". ")[0]  # its advice is for the commands
+            cause = error.facts["reason"]  # its fix is for the commands
             warnings.append(f"Without libvirt, NUMA nodes, guests and existing vGPUs are unknown: {cause}")
             memory_mb = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") >> 20
             resources = HostResources(os.cpu_count() or 1, memory_mb, topology=None)

@@ -25,6 +25,7 @@ from jetbridge.pci.device import Condition, Devices
 from jetbridge.pci.fit import pick_devices
 from jetbridge.pci.pool import pools_of
 from jetbridge.reasons import some
+from jetbridge.sentences.prose import unclosed
 
 
 @dataclass(frozen=True)
@@ -90,7 +91,7 @@ class Host:
             raise Conflict(f"Server {server} already has a claim on host {self.name}. Free it, or use another name.")
         planned = self._plan(flavor)
         if isinstance(planned, Refusal):
-            raise ComputeResourcesUnavailable(reason=f"on host {self.name}: {planned}".rstrip("."))
+            raise ComputeResourcesUnavailable(reason=unclosed(f"on host {self.name}: {planned}"))
         devices = dict(self._devices)
         for address, request_id in planned.addresses.items():
             devices.update(device_states.claim(devices, address, server, request_id))

@@ -13,6 +13,7 @@ from jetbridge.model.host_network import NetworkProblem
 from jetbridge.model.network_problems import CUTTING_OFF
 from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.reasons import some
+from jetbridge.sentences.prose import unclosed
 from jetbridge.virt.bad_items import log_bad_item
 from jetbridge.virt.connection import HypervisorConnection
 from jetbridge.virt.routed.keeper import Keeper
@@ -71,5 +72,5 @@ def own_refusal_findings(host: str) -> list[Finding]:
 def sync_findings(host: str, problem: str | None) -> Iterator[Finding]:
     """``problem`` says why the host's agent could not apply the routed network."""
     if problem:
-        cause = f"the routed network is not set up or not current: {problem.rstrip('.')}"
+        cause = f"the routed network is not set up or not current: {unclosed(problem)}"
         yield Finding("network.update", WARNING, host, cause, "the agent tries again at each periodic pass")

@@ -21,6 +21,7 @@ from jetbridge.virt.apparmor import GuestRules
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.host_traits import has_uefi
 from jetbridge.virt.programs import describe_missing, install_command, missing_programs
+from jetbridge.virt.shares import share_problem
 from jetbridge.virt.storage import Folders, HostPath
 from jetbridge.virt.vgpus import host_vgpus
 from jetbridge.virt.xml import parse_xml
@@ -73,10 +74,10 @@ def _system(files: HostFiles) -> str:
 
 
 def _shares(machine: Machine, probe: Probe) -> str:
-    for name, problem in probe.share_problems.items():
-        cause, _, fix = problem.partition(". ")
+    for name, code in probe.share_problems.items():
+        cause, fix = share_problem(name, code)
         cause = f"share {name} at {machine.settings.shares[name].path} is unusable: {cause}"
-        machine.report("host.share", ERROR, machine.locate(f"share_{name}", "path"), cause, fix[:1].lower() + fix[1:])
+        machine.report("host.share", ERROR, machine.locate(f"share_{name}", "path"), cause, fix)
     return some(
         [f"{name} ({'writable' if each.writable else 'read-only'})" for name, each in machine.settings.shares.items()],
         10,
@@ -128,8 +129,8 @@ def _kvm(machine: Machine, files: HostFiles) -> str:
 def _hypervisor(machine: Machine, probe: Probe) -> str:
     version = probe.version
     if version is None:
-        cause, _, fix = str(probe.error).partition(". ")
-        machine.report("host.libvirt", WARNING, machine.name, cause, fix or "start libvirt, and run doctor as root")
+        fix = probe.fix or "start libvirt, and run doctor as root"
+        machine.report("host.libvirt", WARNING, machine.name, str(probe.error), fix)
         return unchecked(machine, "libvirt and QEMU versions, guest firmware and CPU sets", "make libvirt reachable")
     if probe.error:
         machine.report("host.libvirt", ERROR, machine.name, probe.error, "restart libvirtd or virtnodedevd")

@@ -22,7 +22,7 @@ from jetbridge.virt.sysfs_documents import host_documents
 
 @dataclass(frozen=True)
 class Probe:
-    """``error`` says why the devices were read from sysfs instead of libvirt.
+    """``error`` says why the devices were read from sysfs instead of libvirt, and ``fix`` what to do, if that is known.
 
     ``version`` is None if libvirt did not respond. ``paused`` has the UUIDs of the guests that QEMU paused on a full
     disk.
@@ -36,6 +36,7 @@ class Probe:
     share_problems: Mapping[str, str] = field(default_factory=dict)
     network_problems: tuple[NetworkProblem, ...] = ()
     guests: tuple[GuestSpec, ...] = ()  # Jetbridge's guests with devices
+    fix: str = ""
 
 
 def probe_through(connection: HypervisorConnection, files: HostFiles, settings: Settings) -> Probe:
@@ -54,9 +55,10 @@ def probe_through(connection: HypervisorConnection, files: HostFiles, settings: 
             Hardware(host_documents(files), files, capabilities),
             version,
             domain_capabilities,
-            error.message,
+            error.cause,
             paused,
             share_problems,
+            fix=error.fix,
         )
     return Probe(
         Hardware(documents, files, capabilities),
@@ -93,6 +95,6 @@ def probe_this_machine(name: str, settings: Settings, state_dir: Path) -> Probe:
             uri, name, state_dir, volume_dir=settings.volume_dir, image_dir=settings.image_dir
         )
     except JetbridgeError as error:
-        return Probe(Hardware(host_documents(files), files), error=error.message)
+        return Probe(Hardware(host_documents(files), files), error=error.cause, fix=error.fix)
     with closing(connection):
         return probe_through(connection, files, settings)

@@ -29,6 +29,7 @@ from jetbridge.install.restart_effect import restart_effect
 from jetbridge.install.shipped import adapted_to_state, program, shipped_files, shipped_text
 from jetbridge.install.unit_merge import merge_unit, program_of, with_program
 from jetbridge.scheduler.filters.loader import unknown_filters
+from jetbridge.sentences.prose import closed
 from jetbridge.service import operator_files
 from jetbridge.service.backup import MAIN_DATABASE, write_backup
 from jetbridge.service.statedir import DATABASE_NOTE, StateDir
@@ -91,9 +92,7 @@ class Upgrade:
         try:
             can_start = self._prepare_database(record)
         except (JetbridgeError, OSError) as error:
-            raise JetbridgeError(
-                f"{str(error).rstrip('.')}.\nYour data is unchanged. {self._way_back(record)}"
-            ) from None
+            raise JetbridgeError(f"{closed(str(error))}\nYour data is unchanged. {self._way_back(record)}") from None
         self._update_units(record)
         self._update_nightly_backup()
         if NETWORK_UNIT in self.running_units():
@@ -179,7 +178,7 @@ class Upgrade:
                 problem = error.message
         start = f" Then run `systemctl start {' '.join(record.stopped)}`." if record.stopped else ""
         self._say(
-            f"The services stay stopped. {problem.rstrip('.')}.\nOther machines may share this database, so the package"
+            f"The services stay stopped. {closed(problem)}\nOther machines may share this database, so the package"
             " does not migrate it. Upgrade every machine that uses it, dump it, and run `jetbridge db upgrade"
             f" --config-file FILE` once.{start}"
         )

@@ -21,8 +21,6 @@ CHECK_DAYS = 28
 """By default, the nights read the whole repository back in this many days."""
 TIMEOUT_SECONDS = 1800
 """By default, a step fails after this long without progress. restic retries a request for up to half of it."""
-BUSY = "The server is busy with an operation. Retry when that has ended"
-"""A host's refusal to read a server that is in the middle of a change."""
 
 
 class Kind(enum.StrEnum):

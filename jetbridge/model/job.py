@@ -25,6 +25,7 @@ from jetbridge.model.job_folder import JobFolder
 from jetbridge.model.job_report import JobReport
 from jetbridge.model.recipe_report import FIRST_LINE_WITHIN, NEXT_LINE_WITHIN, RecipeReport
 from jetbridge.sentences import Sentence
+from jetbridge.sentences.prose import unclosed
 
 SHUTDOWN_SECONDS = 60
 """What a guest needs to let its job save, to report and to power off."""
@@ -153,7 +154,7 @@ class ServerJob:
     def sentence(self) -> Sentence:
         reason = None
         if self.has_ended and self.cause is not None:
-            reason = _REASONS.get(self.cause) or job_report.explain(self.cause).rstrip(".")
+            reason = _REASONS.get(self.cause) or unclosed(job_report.explain(self.cause))
             if self.through_ssh and self.state is JobState.NOT_RUN and self.cause not in _REASONS:
                 reason += ". The server was not stopped"
         is_sent = self.through_ssh and self.state is JobState.STARTING

@@ -232,4 +232,4 @@ def _choices(problem: str, remarks: Mapping[str, str]) -> NoChoice:
     if len(remarks) > MAX_LISTED:
         lines.append(f"  and {len(remarks) - MAX_LISTED} more")
     printable = ("".join(each if is_printable(each) else " " for each in line) for line in lines)
-    return NoChoice("\n".join([f"{problem}. Choose one of these options:", *printable]))
+    return NoChoice(problem, fix="\n".join(["choose one of these options:", *printable]))

@@ -129,21 +129,21 @@ NEVER_SEEN = datetime(1970, 1, 1)
 """The ``seen_at`` of a restored fault. Unless it is seen again, it ends without a notice, which it may have had."""
 
 _TITLES = {
-    Kind.STARTED: "Server {} has started",
+    Kind.STARTED: "Server{s} {} {has} started",
     Kind.WAIT_FAILED: "Server {} did not start",
     Kind.GPU_WANTED: "Someone waits for a GPU of server {}",
-    Kind.DISK_WANTED: "Server {} has disk space that a waiting request needs",
+    Kind.DISK_WANTED: "Server{s} {} {has} disk space that a waiting request needs",
     Kind.STOP_WARNING: "Server {} will be stopped soon",
-    Kind.STOPPED: "Server {} was stopped",
-    Kind.CRASHED: "Server {} has crashed",
+    Kind.STOPPED: "Server{s} {} {was} stopped",
+    Kind.CRASHED: "Server{s} {} {has} crashed",
     Kind.JOB_ENDED: "The job of server {} has ended",
-    Kind.RESTARTED: "Server {} was restarted",
-    Kind.CHANGED: "Server {} was changed",
-    Kind.GIVEN: "Server {} has a new owner",
-    Kind.DELETED: "Server {} was deleted",
+    Kind.RESTARTED: "Server{s} {} {was} restarted",
+    Kind.CHANGED: "Server{s} {} {was} changed",
+    Kind.GIVEN: "Server{s} {} {has} a new owner",
+    Kind.DELETED: "Server{s} {} {was} deleted",
     Kind.UNREACHABLE: "The host of server {} is down",
     Kind.REACHABLE: "The host of server {} is back",
-    Kind.DEVICE_LOST: "Server {} has lost a card",
+    Kind.DEVICE_LOST: "Server{s} {} {has} lost a card",
     Kind.GPU_ERROR: "A GPU of server {} has had an error",
     Kind.VOLUME_CHANGED: "Volume {} was changed",
     Kind.VOLUME_DELETED: "Volume {} was deleted",
@@ -227,9 +227,8 @@ class Notice:
         title = "Reservation {} was made" if self.code == "reservation.made" else _TITLES[self.kind]
         name = " ".join(self.name.split())
         if "others" in self.fields:
-            plural = title.replace("Server {} was", "Servers {} were").replace("Server {} has", "Servers {} have")
-            return plural.format(f"{name} and {len(self.server_ids) - 1} more")
-        return title.format(name)
+            return title.format(f"{name} and {len(self.server_ids) - 1} more", s="s", was="were", has="have")
+        return title.format(name, s="", was="was", has="has")
 
     @property
     def is_warning(self) -> bool:

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from jetbridge.errors import Conflict, Forbidden, Invalid, JetbridgeError, ServerInvalidState
 from jetbridge.model.server import Server
 from jetbridge.sentences import Sentence, remedies, template
+from jetbridge.sentences.prose import closed
 from jetbridge.sentences.template import Value
 from jetbridge.sentences.wording import WORDS
 
@@ -73,7 +74,7 @@ class Refusal:
 
         if advised in REMEDY_OF_ACTION:
             remedy = REMEDY_OF_ACTION[advised]
-            message = f"{message.rstrip('.')}. {remedies.advice(remedy, server.uuid)}"
+            message = f"{closed(message)} {remedies.advice(remedy, server.uuid)}"
             sentence = sentence.with_fields(remedy=remedy)
         error = self.cause.error(message)
         error.sentence = sentence

@@ -13,6 +13,7 @@ from jetbridge.pci.iommu import Report, Reports, blocking_members, card_of, comp
 from jetbridge.pci.names import class_name
 from jetbridge.pci.usage import GPU_USES, Usage
 from jetbridge.reasons import some
+from jetbridge.sentences.prose import unclosed
 
 
 class Function(NamedTuple):
@@ -178,7 +179,7 @@ def _group_refusal(address: str, host: Host, bound_too: Collection[str]) -> str 
     rebooted = _after_reboot((address, *bound_too), host.facts.reports)
     for function in card_of(address, rebooted):
         if problem := group_in_use(function, rebooted, host.facts.usage, ()):
-            fix = problem.fix.rstrip(".")
+            fix = unclosed(problem.fix)
             if other_way := _naming_the_other_gpus(function, rebooted, host):
                 fix += f", or {other_way}"
             return f"no guest could get it. {problem.cause} {fix}"
@@ -206,7 +207,7 @@ def _group_warnings(bound: Sequence[str], host: Host) -> Iterator[str]:
         elif problem := group_not_viable(address, rebooted, host.intent.offered):
             other_way = _naming_the_other_gpus(address, rebooted, host)
             fix = f"Move the card to a slot with its own group, or {other_way}" if other_way else problem.fix
-            yield f"binding alone does not give {address} to guests. {problem.cause} {fix.rstrip('.')}"
+            yield f"binding alone does not give {address} to guests. {problem.cause} {unclosed(fix)}"
 
 
 def need_for_driver(address: str, facts: Facts, intent: Intent) -> str | None:

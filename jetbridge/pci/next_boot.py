@@ -11,6 +11,7 @@ from jetbridge.pci import gpu_models
 from jetbridge.pci.binding import Card, Host, candidates, refusal
 from jetbridge.pci.iommu import blocks_group, card_of, is_vfio
 from jetbridge.pci.usage import GPU_USES, Usage
+from jetbridge.sentences.prose import with_fix
 
 VFIO = "vfio_pci"
 _VENDOR_DRIVERS = {
@@ -100,7 +101,7 @@ class Conflict(NamedTuple):
     stops: bool = False
 
     def __str__(self) -> str:
-        return f"{self.location}: {self.cause}. {self.fix[:1].upper()}{self.fix[1:]}"
+        return with_fix(f"{self.location}: {self.cause}", self.fix)
 
 
 def conflicts(

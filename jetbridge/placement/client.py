@@ -208,7 +208,7 @@ class PlacementClient:
             if unknown and unknown <= group.forbidden:  # no provider has an unknown trait, so it need not be forbidden
                 return self.eligible_providers(replace(group, forbidden=group.forbidden - unknown), root_uuid)
             if unknown:
-                raise PlacementUnknownName(names=", ".join(sorted(unknown)))
+                raise PlacementUnknownName(names=", ".join(sorted(unknown)), unknown=sorted(unknown))
         return _checked(response).read(_providers)
 
     def summaries(self) -> tuple[ProviderSummary, ...]:

@@ -123,7 +123,7 @@ def unknown(error: PlacementUnknownName, left_to_ports: str = "") -> Reason:
     hint = "compare the name with the resource_class and traits of [pci]device_spec"
     if left_to_ports:
         cause, hint = left_to_ports, PHYSNET_ADVICE
-    elif any(is_trait(name) and not name.startswith(CUSTOM) for name in str(error.facts["names"]).split(", ")):
+    elif any(is_trait(name) and not name.startswith(CUSTOM) for name in error.facts["unknown"]):
         cause = "this Placement is older than the standard trait"
         hint = "upgrade Placement, or use a flavor and image that do not need it"
     return Reason("placement.unknown", f"{error.message}: {cause}", hint=hint)

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from jetbridge.sentences.prose import unclosed
 from jetbridge.sentences.template import Value, fill
 from jetbridge.sentences.wording import REMEDIES
 
 _WITH_COMMAND = ("stop", "release", "cancel", "unrescue", "unshelve", "start_without_gpus")
 """The remedies whose command a message spells out. The other remedies' advice names the API's action itself."""
+
+HELPER_FIX = "run `systemctl restart jetbridge-helper`, and restart Jetbridge's service if it ran during an upgrade"
+"""Mends every problem of the privileged helper."""
 
 
 def advice(remedy: str, server_id: str) -> str:
@@ -14,7 +18,7 @@ def advice(remedy: str, server_id: str) -> str:
     words = REMEDIES[remedy].advice
     if remedy not in _WITH_COMMAND:
         return words
-    return f"{words.rstrip('.')}: `{command(remedy, server_id)}`."
+    return f"{unclosed(words)}: `{command(remedy, server_id)}`."
 
 
 def command(remedy: str, server_id: str, **fields: Value) -> str:

@@ -16,6 +16,8 @@ from typing import Any
 
 from jetbridge import __version__
 from jetbridge.errors import HypervisorError
+from jetbridge.sentences.prose import as_clause, with_fix
+from jetbridge.sentences.remedies import HELPER_FIX
 
 SOCKET_VARIABLE = "JETBRIDGE_HELPER_SOCKET"
 DEFAULT_SOCKET = Path("/run/jetbridge-helper/socket")
@@ -49,24 +51,22 @@ class Helper:
 
     def _result(self, action: str, reply: Any) -> Any:
         if "error" in reply:
-            cause = f". {problem}" if (problem := self.problem()) else ""
-            raise HypervisorError(f"The privileged helper failed in {action}: {reply['error']}{cause}")
+            cause = f"The privileged helper failed in {action}: {reply['error']}"
+            if problem := self.problem():
+                raise HypervisorError(with_fix(cause, problem), fix=HELPER_FIX)
+            raise HypervisorError(cause)
         return reply["result"]
 
     def problem(self) -> str | None:
-        """Return the cause and the fix if the helper runs another version than this process, or does not respond."""
+        """Return the cause if the helper runs another version than this process, or does not respond. ``HELPER_FIX`` mends both."""
         try:
             version = self._request("version", {}).get("result")  # earlier releases lack this action
         except HypervisorError as error:
-            return error.message
+            return as_clause(error.cause)
         if version == __version__:
             return None
         running = f"version {version}" if version else "an earlier version"
-        also = ", and restart Jetbridge's service if it ran during the upgrade" if version else ""
-        return (
-            f"The privileged helper runs {running} of Jetbridge, not {__version__}."
-            f" Run `systemctl restart jetbridge-helper`{also}"
-        )
+        return f"the privileged helper runs {running} of Jetbridge, not {__version__}"
 
     def _request(
         self,
@@ -90,8 +90,8 @@ class Helper:
                     start, descriptors[:], _, _ = socket.recv_fds(channel, 1, 1)
                 return json.loads(start + replies.readline())
         except (OSError, ValueError) as error:
-            fix = "Start it with `systemctl start jetbridge-helper`"
-            raise HypervisorError(f"The privileged helper does not respond at {self.path}: {error}. {fix}") from error
+            fix = "start it with `systemctl start jetbridge-helper`"
+            raise HypervisorError(f"The privileged helper does not respond at {self.path}: {error}", fix=fix) from error
 
 
 def regain_access(helper: Helper | None, path: Path) -> None:

@@ -10,6 +10,7 @@ import tarfile
 import pytest
 
 from jetbridge.formats.archive import FIRMWARE_FILES
+from jetbridge.sentences.remedies import HELPER_FIX
 from jetbridge.virt.apparmor import PROFILE_WRITER_FILE
 from lab.cache import PROJECT, run
 from lab.stock_host import RELEASES, install
@@ -96,9 +97,7 @@ class TestUpgrade:
 
         server.until(lambda: "an earlier version" in problems())
         findings = json.loads(server.shell("jetbridge doctor --json 2>/dev/null || true"))["findings"]
-        assert [each["fix"] for each in findings if each["code"] == "host.helper"] == [
-            "run `systemctl restart jetbridge-helper`"
-        ]
+        assert [each["fix"] for each in findings if each["code"] == "host.helper"] == [HELPER_FIX]
         assert "restarted" in server.shell("jetbridge db upgrade --state-dir /var/lib/jetbridge 2>&1")
         server.until(lambda: problems() == "{}")
 

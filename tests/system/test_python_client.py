@@ -48,6 +48,21 @@ def test_the_pages_script_gets_the_gpu_and_gives_it_back(site, servers, capsys):
         servers.wait(stopped["id"])
 
 
+@pytest.mark.parametrize(
+    ("path", "code"),
+    [
+        ("/jetbridge/v1/servers/gone", "ServerNotFound"),
+        ("/compute/v2.1/servers/gone", "ServerNotFound"),
+        ("/image/v2/images/gone", "NotFound"),
+        ("/jetbridge/v1/hosts", "Forbidden"),
+    ],
+)
+def test_a_refusal_of_each_api_has_the_services_code(servers, path, code):
+    with closing(connect()) as client, pytest.raises(ClientError) as caught:
+        client.get(path)
+    assert caught.value.service_code == code
+
+
 def test_a_wait_for_a_busy_gpu_times_out_fails_or_is_stopped(site, servers):
     first = servers.wait(servers.launch("first", **SIZE))["id"]
     refused = servers.launch("refused", **SIZE, queue="0")

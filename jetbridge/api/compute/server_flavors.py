@@ -45,6 +45,7 @@ from jetbridge.model.server import Server
 from jetbridge.model.workflow import CHANGE_FLAVOR
 from jetbridge.quota import demand
 from jetbridge.quota.resources import require
+from jetbridge.sentences.prose import closed
 from jetbridge.steps import gate, turns, workflows
 
 
@@ -166,6 +167,6 @@ def _require_eventual_start(call: Call, server: Server, spec: RequestSpec) -> No
         require_fit(call, server, resolve("start", server), start, may_wait=True)
     except DoesNotFit as error:
         refused = f"Server {server.uuid} could never start with flavor {start.flavor.name}."
-        conflict = Conflict(f"{refused} {error.misfit.verdict.rstrip('.')}.")
+        conflict = Conflict(f"{refused} {closed(error.misfit.verdict)}")
         conflict.sentence = error.sentence
         raise conflict from error

@@ -25,6 +25,7 @@ from jetbridge.model.server import Server, VmState
 from jetbridge.reasons import some
 from jetbridge.rpc.replies import FreeDevices
 from jetbridge.sentences import Sentence
+from jetbridge.sentences.prose import unclosed
 from jetbridge.steps import turns
 
 logger = logging.getLogger(__name__)
@@ -157,7 +158,7 @@ def _sentence(
         waiting=requests[first["server"]].name,
         waiting_id=first["server"],
         rule=first["rule"],
-        detail=first["reason"].rstrip("."),
+        detail=unclosed(first["reason"]),
         start=datetime.fromisoformat(first["expected_start"]) if first["expected_start"] else None,
         retry=datetime.fromisoformat(retry_at) if (retry_at := first.get("retry_at")) else None,
         stopped=some(in_the_way, MAX_NAMED) if first["rule"] == "disk" and in_the_way else None,

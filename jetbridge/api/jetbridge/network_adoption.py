@@ -26,6 +26,7 @@ from jetbridge.model.network import network_id
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.subnet_choice import free_subnet, overlap, parse_subnet, valid_subnets
 from jetbridge.reasons import some
+from jetbridge.sentences.prose import unclosed
 from jetbridge.views.network import NetworkAdoption, NetworkHost
 
 logger = logging.getLogger(__name__)
@@ -96,12 +97,12 @@ def _try_to_adopt(api: ApiServices) -> str | None:
     context = RequestContext(ADMIN_ID, ADMIN_ID, frozenset({"admin"}), "")  # without an ID, no span is stored
     hosts = _ask_hosts(api, context, "check_network", CHECK_SECONDS)
     if unable := sorted(host for host, reply in hosts.items() if reply["problem"]):
-        return f"{some(unable)} cannot serve the routed network yet. Host {unable[0]}: {hosts[unable[0]]['problem'].rstrip('.')}"
+        return f"{some(unable)} cannot serve the routed network yet. Host {unable[0]}: {unclosed(hosts[unable[0]]['problem'])}"
     try:
         cidr = free_subnet(subnet for reply in hosts.values() for subnet in valid_subnets(reply["subnets"]))
         api.database.write(lambda conn: routed.create(conn, cidr))
     except Conflict as error:  # also if another API process was first, and then no row takes the obstacle
-        return error.message.rstrip(".")
+        return unclosed(error.message)
     logger.warning(
         "New servers now get the routed network %s, which keeps projects apart. Existing ones stay on libvirt-default;"
         " `jetbridge network adopt` says how to move them",

@@ -12,7 +12,7 @@ import shlex
 import signal
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
@@ -28,7 +28,7 @@ from jetbridge.cli.shared.output import cell, note, warn
 from jetbridge.cli.shared.sentences import said
 from jetbridge.client.api import Client
 from jetbridge.formats.pci_ids import product_name
-from jetbridge.model import recipes
+from jetbridge.model import launch, recipes
 from jetbridge.model.cuda import CUDA_13_BRANCH
 from jetbridge.model.prepared_image import (
     CARD,
@@ -42,6 +42,7 @@ from jetbridge.model.prepared_image import (
 )
 from jetbridge.model.recipe_report import FIRST_LINE_WITHIN
 from jetbridge.model.recipes import NVIDIA
+from jetbridge.sentences.prose import closed
 from jetbridge.virt.in_guest.prepare_script import prepare_script
 
 if TYPE_CHECKING:
@@ -286,7 +287,7 @@ class Preparation:
         try:
             self._delete_parts(lambda name: name == self._id)
         except CliError as error:
-            warn(f"could not delete the server {self._id}: {error.message.rstrip('.')}. The next run deletes it")
+            warn(f"could not delete the server {self._id}: {closed(error.message)} The next run deletes it")
 
     def _delete_parts(self, is_meant: Callable[[str], bool]) -> set[str]:
         """Delete the servers, snapshots and flavors with such a name that are marked for this image. Return their names."""
@@ -335,18 +336,25 @@ def _not_created(server: ServerView) -> CliError:
     return CliError(server["fault"] or "See the log of the service", headline=headline)
 
 
-def _base_image(choices: Choices, key: str | None) -> LaunchImage:
+def _argument(image: LaunchImage, images: Sequence[LaunchImage]) -> str:
+    """Return the image's name for a command, or its ID if the name is missing or repeated."""
+    is_unique = image["name"] and [other["name"] for other in images].count(image["name"]) == 1
+    return shlex.quote(cell(image["name"] if is_unique else image["id"]))
+
+
+def _chosen_image(images: Sequence[LaunchImage], key: str | None) -> LaunchImage:
     try:
-        base = choices.image(key)
-    except CliError as error:  # its advice is an option of `launch`
-        usable = [each for each in choices.options["images"] if not any(each[kind] for kind in _NO_CLOUD_IMAGES)]
+        return launch.choose_image(images, None) if key is None else launch.named(images, key, "image")
+    except launch.NoChoice as error:  # its advice is an option of `launch`
+        usable = [each for each in images if not any(each[kind] for kind in _NO_CLOUD_IMAGES)]
         if not usable:
             raise CliError("there is no cloud image. Add one with `jetbridge image add`", USAGE) from None
-        names = [each["name"] for each in choices.options["images"]]
-        keys = (each["name"] if each["name"] and names.count(each["name"]) == 1 else each["id"] for each in usable)
-        commands = "".join(f"\n  jetbridge image prepare {shlex.quote(cell(each))}" for each in keys)
-        problem = error.message.partition(". Choose one")[0]
-        raise CliError(f"{problem}. Name a cloud image:{commands}", USAGE) from None
+        commands = "".join(f"\n  jetbridge image prepare {_argument(image, images)}" for image in usable)
+        raise CliError(f"{error.cause}. Name a cloud image:{commands}", USAGE) from None
+
+
+def _base_image(choices: Choices, key: str | None) -> LaunchImage:
+    base = _chosen_image(choices.options["images"], key)
     name = cell(base["name"] or base["id"])
     if base["prepared"]:
         raise CliError(

@@ -150,6 +150,8 @@ def _restart_outdated_helper(state: Path) -> None:
     """The units of earlier releases leave the helper running when the service stops."""
     from jetbridge.cli.shared.output import note, warn
     from jetbridge.install import machine
+    from jetbridge.sentences.prose import with_fix
+    from jetbridge.sentences.remedies import HELPER_FIX
 
     if not (problem := machine.helper_problem(state)):
         return
@@ -157,7 +159,7 @@ def _restart_outdated_helper(state: Path) -> None:
         machine.systemctl("restart", "jetbridge-helper")
         note("restarted jetbridge-helper, which ran another version")
     else:
-        warn(problem)
+        warn(with_fix(problem, HELPER_FIX))
 
 
 def _restart_network_unit(state: Path) -> None:

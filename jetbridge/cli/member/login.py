@@ -16,7 +16,7 @@ from urllib.parse import urlsplit
 
 import typer
 
-from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
+from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import note, print_json, warn
 from jetbridge.cli.shared.prompts import read_password, read_pasted
@@ -242,7 +242,7 @@ def _log_in(
     try:
         return attempt(read_password(f"Password for {name}", new=False))
     except CliError as error:
-        if error.code == FAILURE and "refused the credentials" in error.message:
+        if error.service_code == "Unauthorized":
             raise CliError(
                 f"{client.base} refused the password of {name!r}. Retry, or ask for a new invitation"
             ) from None

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from jetbridge.cli.shared.failures import FAILURE, CliError
 from jetbridge.cli.shared.output import cell
 from jetbridge.cli.shared.times import local_time, with_local_times
+from jetbridge.sentences.prose import unclosed
 
 if TYPE_CHECKING:
     from jetbridge.views.sentences import SentenceView
@@ -20,7 +21,7 @@ def said(sentence: SentenceView | None, *, advice: bool = True) -> str:
         return ""
     text = "".join(part if isinstance(part, str) else local_time(part["time"]) for part in sentence["parts"])
     if advice and sentence["advice"] and sentence["command"]:
-        text += f" {sentence['advice'].removesuffix('.')}: `{sentence['command']}`"
+        text += f" {unclosed(sentence['advice'])}: `{sentence['command']}`"
     elif advice and sentence["advice"]:
         text += f" {sentence['advice']}"
     return cell(text)

@@ -16,6 +16,7 @@ from jetbridge.extra_specs.buses import cd_bus
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.claim import Claim
 from jetbridge.model.refusals import advice_to_stop
+from jetbridge.sentences.prose import closed
 from jetbridge.steps.runner import StepRun
 from jetbridge.virt.guest import cds as guest_cds
 from jetbridge.virt.guest import parse_domain
@@ -34,7 +35,7 @@ def grow_root_disk(host: AgentHost, run: StepRun) -> None:
         advice = advice_to_stop(run.server, "Repeat the request, or stop and start the server.")
         raise Conflict(
             f"The root disk now counts as {run.details.root_gb} GiB, but could not be grown yet:"
-            f" {error.message.rstrip('.')}. {advice}"
+            f" {closed(error.message)} {advice}"
         ) from error
 
 

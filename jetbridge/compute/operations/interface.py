@@ -46,6 +46,7 @@ from jetbridge.network.nics import NicRequest, check_mac, choose, nic_of, reques
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.flavor import flavor_policy
 from jetbridge.pci.port import ACCELERATOR_VNICS, VnicType
+from jetbridge.sentences.prose import closed
 from jetbridge.steps.runner import StepRun
 from jetbridge.virt.guest import attached_xml
 from jetbridge.virt.guest.nics import element_xml, tuned_element
@@ -230,7 +231,7 @@ def remove_marked_nics(host: AgentHost, view: HostView) -> bool:
             try:
                 removed |= _remove_marked_nics_of(host, None, server)
             except JetbridgeError as error:
-                text = f"A NIC can't be detached yet: {error.message.rstrip('.')}. The host keeps trying."
+                text = f"A NIC can't be detached yet: {closed(error.message)} The host keeps trying."
                 stuck[uuid] = [GuestWarning("nic-not-detached", text)]
     if view.servers:
         guest_warnings.record_for_host(host, "nic-detach", stuck)

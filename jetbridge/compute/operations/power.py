@@ -39,6 +39,7 @@ from jetbridge.model.job import SHUTDOWN_SECONDS
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import storing
+from jetbridge.sentences.prose import unclosed
 from jetbridge.steps import evictions, notice_events, turns, workflows
 from jetbridge.steps.runner import StepRun
 from jetbridge.virt.connection import DomainInfo
@@ -195,7 +196,7 @@ def _warn_of_old_definition(
     host: AgentHost, context: RequestContext, claim: Claim, before: Sequence[GuestWarning], error: JetbridgeError
 ) -> None:
     """Add to the warnings about the previous definition, which hold again."""
-    code, reason = "previous-definition", error.message.rstrip(".")
+    code, reason = "previous-definition", unclosed(error.message)
     text = f"The server keeps its previous definition; the new one failed: {reason}. A hard reboot tries again."
     lasting = [each for each in before if each.code != code]
     guest_warnings.record(host, context, claim, guest_warnings.DEFINITION, [*lasting, GuestWarning(code, text)])

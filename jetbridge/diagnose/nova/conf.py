@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cache
@@ -63,6 +63,10 @@ class NovaConf:
         with suppress(KeyError, RecursionError):
             return self._references.expand(entry)
         return entry.value
+
+    def locations(self, labels: Container[str]) -> set[str]:
+        """Return the files and lines that set these options."""
+        return {entry.location for entry in self._entries.values() if entry.label in labels}
 
     def enabled(self, section: str, name: str) -> bool:
         return lenient_bool(self.get(section, name))

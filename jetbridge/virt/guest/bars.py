@@ -11,6 +11,7 @@ from jetbridge.model.hardware_version import ORIGINAL
 from jetbridge.model.host_platform import HostPlatform
 from jetbridge.model.unmapped_bars import unmapped_bars, upgrade_advice
 from jetbridge.pci.guest_tree import Facts
+from jetbridge.sentences.prose import capitalized
 from jetbridge.virt.guest.spec import GuestAddress, GuestSpec
 
 UNMAPPED_BARS = "unmapped-bars"
@@ -25,7 +26,7 @@ class DeviceProblem(NamedTuple):
 
     @property
     def warning(self) -> GuestWarning:
-        message = f"{self.cause[0].upper()}{self.cause[1:]}. To fix this, {self.fix}."
+        message = f"{capitalized(self.cause)}. To fix this, {self.fix}."
         return GuestWarning(self.code, message, while_held=True)
 
 

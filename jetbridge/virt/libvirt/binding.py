@@ -27,7 +27,8 @@ def load_binding(uri: str) -> Any:
     except ImportError as error:
         raise HypervisorUnavailable(
             uri=uri,
-            reason=f"Python's libvirt binding is missing ({error}). Install libvirt-daemon-system, qemu-system-x86, libvirt-dev"
+            reason=f"Python's libvirt binding is missing ({error})",
+            fix="install libvirt-daemon-system, qemu-system-x86, libvirt-dev"
             " and pkg-config, then `pip install libvirt-python==$(pkg-config --modversion libvirt)` into this Python's"
             " environment; or simulate hosts with --fleet",
         ) from None

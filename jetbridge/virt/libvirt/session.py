@@ -30,9 +30,9 @@ DEADLINES: Mapping[str, float] = {
 """The timeout of each call in seconds. Unlisted calls use ``DEFAULT_DEADLINE``."""
 DEFAULT_DEADLINE = 30.0
 _KEEPALIVE_SECONDS, _KEEPALIVE_COUNT = 5, 3
-_AUTH_FIX = "Join the group libvirt, or put SASL credentials in /etc/libvirt/auth.conf, readable by this user"
+_AUTH_FIX = "join the group libvirt, or put SASL credentials in /etc/libvirt/auth.conf, readable by this user"
 _FIX = (
-    "Install and start libvirt (packages libvirt-daemon-system and qemu-system-x86) and run as root or in its group,"
+    "install and start libvirt (packages libvirt-daemon-system and qemu-system-x86) and run as root or in its group,"
     " name another [libvirt]connection_uri, or simulate hosts with --fleet"
 )
 
@@ -170,9 +170,9 @@ class Session:
         with self._lock:
             connected = self._virt is not None
         if error.get_error_code() == self.libvirt.VIR_ERR_AUTH_FAILED:
-            return HypervisorUnavailable(uri=self._uri, reason=f"{error}. {_AUTH_FIX}")
+            return HypervisorUnavailable(uri=self._uri, reason=str(error), fix=_AUTH_FIX)
         if not connected or error.get_error_domain() == self.libvirt.VIR_FROM_RPC:
-            return HypervisorUnavailable(uri=self._uri, reason=f"{error}. {_FIX}")
+            return HypervisorUnavailable(uri=self._uri, reason=str(error), fix=_FIX)
         return HypervisorError(operation=operation, host=self._host, reason=str(error))
 
     # --- the connection ---

@@ -28,24 +28,21 @@ class LibvirtShares:
         self._root = root
 
     def problems(self, paths: Mapping[str, str]) -> Mapping[str, str]:
-        return {name: problem for name, path in paths.items() if (problem := self._problem(name, Path(path)))}
+        return {name: problem for name, path in paths.items() if (problem := self._problem(Path(path)))}
 
-    def _problem(self, name: str, folder: Path) -> str | None:
+    def _problem(self, folder: Path) -> str | None:
         real = Path(os.path.realpath(folder))
         for label, private in self._private.items():
             other = Path(os.path.realpath(private))
             if real.is_relative_to(other) or other.is_relative_to(real):
-                return f"its folder overlaps {label}, which has the data of all projects. Change [share_{name}]path"
+                return f"overlaps:{label}"
         if lacks_mount(real, self._root):
-            return (
-                "a file system that the host's /etc/fstab lists at, above or below its folder is not mounted."
-                " Mount it, or correct that file"
-            )
+            return "not-mounted"
         if virtiofsd.find_daemon() is None:
-            return "virtiofsd is not installed. Install the package virtiofsd"
+            return "no-virtiofsd"
         with suppress(PermissionError):  # virtiofsd runs as root, and libvirt checks the folder again
             if not folder.is_dir():
-                return f"its folder does not exist. Create or mount it, or correct [share_{name}]path"
+                return "missing"
         return None
 
     def prepare(self) -> None:

@@ -53,7 +53,9 @@ def test_conflicts_on_different_providers_give_the_same_reason() -> None:
 
 
 def test_an_unknown_custom_name_is_explained_as_never_reported() -> None:
-    assert "no host has ever reported it" in unknown(PlacementUnknownName(names="CUSTOM_ODD")).text
+    assert (
+        "no host has ever reported it" in unknown(PlacementUnknownName(names="CUSTOM_ODD", unknown=["CUSTOM_ODD"])).text
+    )
 
 
 @pytest.mark.parametrize(

@@ -58,7 +58,7 @@ def test_a_helper_of_an_earlier_release_is_named_with_the_fix(helper, monkeypatc
     assert helper.problem() is None
     for action in ("version", "read_tpm"):
         monkeypatch.delitem(ACTIONS, action)
-    with pytest.raises(HypervisorError, match=r"an earlier version .* Run `systemctl restart jetbridge-helper`$"):
+    with pytest.raises(HypervisorError, match=r"an earlier version .* Run `systemctl restart jetbridge-helper`, and"):
         helper.call("read_tpm", folder="guest")
     assert "does not respond" in Helper(f"{helper.path}.gone").problem()
 

@@ -3,6 +3,7 @@
 import pytest
 
 from jetbridge.virt.libvirt.shares import LibvirtShares
+from jetbridge.virt.shares import share_problem
 
 
 @pytest.mark.parametrize(
@@ -12,7 +13,8 @@ from jetbridge.virt.libvirt.shares import LibvirtShares
 def test_a_share_cannot_overlap_a_private_folder(tmp_path, share, overlaps):
     (tmp_path / "link").symlink_to(tmp_path / "data")
     shares = LibvirtShares({"the volume folder": tmp_path / "data/volumes", "the image folder": None}, None)
-    assert ("overlaps the volume folder" in shares.problems({"a": str(tmp_path / share)})["a"]) == overlaps
+    cause, _ = share_problem("a", shares.problems({"a": str(tmp_path / share)})["a"])
+    assert ("overlaps the volume folder" in cause) == overlaps
 
 
 @pytest.mark.parametrize(
@@ -39,4 +41,9 @@ def test_a_share_needs_the_mounts_that_fstab_lists_for_it(tmp_path, fstab, mount
     points = ["/", *(f"{tmp_path}/{each}" for each in mounted)]
     (tmp_path / "proc/1/mountinfo").write_text("".join(f"2 1 8:1 / {each} rw - ext4 x rw\n" for each in points))
     problem = LibvirtShares({}, None, tmp_path).problems({"a": str(tmp_path / "link/set")}).get("a", "")
-    assert ("is not mounted" in problem) == fails
+    assert ("is not mounted" in share_problem("a", problem)[0]) == fails
+
+
+def test_the_message_of_an_older_agent_is_shown_whole():
+    message = "virtiofsd is not installed. Install the package virtiofsd"
+    assert share_problem("a", message)[0] == message

@@ -25,6 +25,7 @@ from jetbridge.identity.resources import People, Resources
 from jetbridge.model.network import Network
 from jetbridge.model.operation import Operation
 from jetbridge.policy import engine as policy_engine
+from jetbridge.sentences.prose import unclosed
 from jetbridge.views.reassignment import Reassigned, ReassignmentChange, ReassignmentPlan
 
 logger = logging.getLogger(__name__)
@@ -167,7 +168,7 @@ def _refusal(checks: Checks, change: Change) -> str | None:
         if error.sentence is None:
             return error.message
         said = error.sentence.view()
-        return f"{said['text'].removesuffix('.')}: `{said['command']}`" if said["command"] else said["text"]
+        return f"{unclosed(said['text'])}: `{said['command']}`" if said["command"] else said["text"]
     return None
 
 

@@ -36,6 +36,7 @@ from jetbridge.client.api import Client
 from jetbridge.db.snapshot import installation_in
 from jetbridge.errors import DatabaseUnusable
 from jetbridge.reasons import some
+from jetbridge.sentences.prose import closed
 from jetbridge.service.restore import read_manifest
 from jetbridge.service.statedir import DATABASE_NOTE
 
@@ -151,7 +152,7 @@ class Restore:
             if self.outcome.changes:
                 _await_hosts(client)
         except CliError as error:
-            text = f"the control plane is in place, but {error.message.rstrip('.')}. Then {next_step}"
+            text = f"the control plane is in place, but {closed(error.message)} Then {next_step}"
             raise CliError(text, error.code) from None
 
 

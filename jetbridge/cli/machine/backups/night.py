@@ -28,7 +28,7 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.formats import archive
 from jetbridge.install.backup_timer import BackupTimer, Schedule
 from jetbridge.install.plan import CLOUDS, UNITS
-from jetbridge.model.backup import BUSY, RECENT, Kind
+from jetbridge.model.backup import RECENT, Kind
 from jetbridge.model.space import size_text
 from jetbridge.reasons import some
 from jetbridge.service import operator_files
@@ -52,7 +52,8 @@ _COPY_SECONDS = 12 * 3600
 def label(subject: Mapping[str, Any]) -> str:
     if subject["kind"] == Kind.CONTROL_PLANE:
         return "the control plane"
-    return f"{subject['kind']} {cell(subject['name'] or '')} ({subject['id']})".replace("  (", " (")
+    name = f" {cell(subject['name'])}" if subject["name"] else ""
+    return f"{subject['kind']}{name} ({subject['id']})"
 
 
 @dataclass(frozen=True)
@@ -372,7 +373,7 @@ def _text(error: CliError | JetbridgeError | OSError) -> str:
 
 
 def _is_busy(error: CliError | JetbridgeError | OSError) -> bool:
-    return BUSY in _text(error)
+    return isinstance(error, CliError) and error.sentence is not None and error.sentence["code"] == "refused.busy"
 
 
 def stands_for(snapshot: Snapshot, tags: Iterable[tuple[str, object]], now: datetime) -> bool:

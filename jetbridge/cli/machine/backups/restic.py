@@ -144,7 +144,7 @@ class Repository:
         except Stalled:
             raise
         except CliError as error:
-            if "wrong password" in error.message:
+            if isinstance(error, ResticError) and "wrong password" in error.output:
                 raise CliError(f"{self} is a repository with another password. Give it with --password-file") from None
             if not may_be_missing:
                 raise CliError(f"{error.message}. Mount or connect it, or name a repository to create") from None

@@ -296,7 +296,9 @@ def _require_free(host: AgentHost, functions: Functions, address: str) -> None:
     """Raise ``NotFound`` for an unknown function, and ``Conflict`` if it is in use or another must be cleaned instead."""
     name, covered = f"device {address} of host {host.name}", functions.covered_by(address)
     if address not in functions.offered and not covered:
-        raise NotFound(noun="Device", key=f"{address} of host {host.name}")
+        raise NotFound(
+            noun="Device", key=f"{address} of host {host.name}", fix="`jetbridge devices` lists the existing ones"
+        )
     if address in functions.uses and functions.uses[address].changed_hands:
         return
     if (device := functions.devices.get(address)) and device.owned:

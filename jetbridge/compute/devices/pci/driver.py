@@ -58,6 +58,7 @@ from jetbridge.pci.report import identity_mismatch
 from jetbridge.pci.request import PciRequest
 from jetbridge.pci.start_failures import Cards
 from jetbridge.pci.used import is_drive
+from jetbridge.sentences.prose import unclosed
 from jetbridge.virt.guest import GuestDevices
 from jetbridge.virt.guest.hostdevs import pci_hostdevs
 from jetbridge.virt.usage import read_usage
@@ -268,4 +269,4 @@ def _group_members(host: AgentHost, context: RequestContext, server: Server, ass
     problems = (
         group_in_use(each, reports, usage, assigned) or group_not_viable(each, reports, assigned) for each in addresses
     )
-    return [problem.text.rstrip(".") for problem in problems if problem]
+    return [unclosed(problem.text) for problem in problems if problem]

@@ -17,6 +17,7 @@ from jetbridge.model.network import Port
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest
 from jetbridge.pci.port import VnicType
+from jetbridge.sentences.prose import closed
 from jetbridge.virt.dhcp import Subnet
 from jetbridge.virt.guest.nics import macs_of
 from jetbridge.virt.neighbours import neighbours
@@ -86,7 +87,7 @@ def refresh(host: AgentHost) -> None:
                 if free and _is_unchanged(host, uuid, nic):
                     _adopt_current_address(host, uuid, nic, subnet)
             except (PortBindingFailed, HypervisorError) as error:
-                text = f"Could not reserve the server's address: {error.message.rstrip('.')}. The host keeps trying."
+                text = f"Could not reserve the server's address: {closed(error.message)} The host keeps trying."
                 failed.setdefault(uuid, []).append(GuestWarning("address-not-reserved", text))
     guest_warnings.record_for_host(host, "address", failed)
 

@@ -40,9 +40,10 @@ class Source:
         """Name what is not honoured and belongs to no single object."""
         yield from meaning.filter_warnings(self._rules, self._target["rules"])
         yield from self._uncopied_options()
+        imported = self._conf.locations(IMPORTED)
         for finding in self._conf.findings:
             is_lost = finding.severity is WARNING and finding.code in ("config.unsupported", "config.not-read")
-            if is_lost and finding.cause.split()[0] not in IMPORTED:
+            if is_lost and finding.location not in imported:
                 yield f"{finding.location}: {finding.cause}; {finding.fix}"
             elif finding.code == "config.value":
                 yield f"{finding.location}: {finding.cause}. The import assumes the default"

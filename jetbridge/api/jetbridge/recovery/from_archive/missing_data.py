@@ -18,6 +18,7 @@ from jetbridge.model.backup import DataState, Kind, has_local_disks
 from jetbridge.model.image import ImageStatus
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.server import Server
+from jetbridge.sentences.prose import unclosed
 from jetbridge.views.backups import BackupIdentity
 from jetbridge.views.restores import RestoreInventory, ServerDataRecord, VolumeDataRecord
 
@@ -71,7 +72,7 @@ def _ask_hosts(call: Call, held: dict[str, set[str]]) -> Survey:
                 reply = bus.call(call.context, "compute", "find_missing_data", {}, source=SOURCE, server=host)
                 lost = {*reply["servers"], *reply["volumes"]}
             except JetbridgeError as error:
-                unknown_hosts[host] = error.message.rstrip(".")
+                unknown_hosts[host] = unclosed(error.message)
         otherwise = DataState.UNKNOWN if host in unknown_hosts else DataState.INTACT
         states |= {key: DataState.MISSING if key in lost else otherwise for key in keys}
     return Survey(states, unknown_hosts)
