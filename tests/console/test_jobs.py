@@ -12,10 +12,11 @@ def test_a_member_launches_with_a_job_and_runs_another(page, cloud):
     flavor = cloud.flavor("for-jobs", {})
     sign_in(page, cloud, "member", f"launch?flavor={flavor}")
     more_options(page)
-    page.get_by_label("Job (optional)").fill("python first.py")
+    page.get_by_label("Job (optional)").fill("false")
     launch(page, "train")
     panel = page.locator(".card", has_text="Submitted")
-    expect(panel).to_contain_text("python first.py")
+    expect(panel).to_contain_text("false")
+    expect(panel).to_contain_text("Job failed")
 
     line = """echo "<img src=x>" 'a b' | cat"""
     page.get_by_role("button", name="Run a job").click()

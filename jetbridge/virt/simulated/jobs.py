@@ -1,6 +1,7 @@
 """What a simulated guest does with the job on its config drive.
 
 It executes nothing. ``sleep`` runs until the guest stops, ``false`` fails, and any other command succeeds at once.
+That holds also behind ``bash -c``, which the console uses, if the line is one simple command.
 It keeps no marker on its disk, so the journal's ``run-job`` shows every start that carried a job.
 """
 
@@ -8,6 +9,7 @@ from __future__ import annotations
 
 import base64
 import json
+import re
 from pathlib import Path
 
 from lxml import etree
@@ -18,6 +20,7 @@ from jetbridge.virt.in_guest import recipe_script
 from jetbridge.virt.in_guest.recipe_script import GuestJob
 
 _LOG = b"This guest is simulated, so it executed nothing.\n"
+_SIMPLE_COMMAND = re.compile(r"\s*(\w+)(?:\s[^;&|\n]*)?")
 
 
 def job_in(drive: Path) -> GuestJob | None:
@@ -33,12 +36,19 @@ def lines_at_boot(job: GuestJob, domain: etree._Element) -> str:
     lines = report_lines(job.id, JobReport(job_report.RUNNING))
     if not shares.issuperset(job.shares):
         lines = report_lines(job.id, JobReport(job_report.NOT_RUN, cause=job_report.SHARE_MISSING))
-    elif job.command[0] != "sleep":
-        lines += report_lines(job.id, JobReport(job_report.EXITED, int(job.command[0] == "false"), log=_LOG))
+    elif _program(job) != "sleep":
+        lines += report_lines(job.id, JobReport(job_report.EXITED, int(_program(job) == "false"), log=_LOG))
     return f"\n{recipe_report.PREFIX} {recipe_report.BOOT}=done;\n{lines.decode()}"
 
 
 def lines_at_shutdown(job: GuestJob) -> str:
-    if job.command[0] != "sleep":
+    if _program(job) != "sleep":
         return ""
     return report_lines(job.id, JobReport(job_report.INTERRUPTED, log=_LOG)).decode()
+
+
+def _program(job: GuestJob) -> str:
+    match list(job.command):
+        case ["bash" | "sh", "-c", line, *_] if simple := _SIMPLE_COMMAND.fullmatch(line):
+            return simple[1]
+    return job.command[0]
