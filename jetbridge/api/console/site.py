@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from starlette.concurrency import run_in_threadpool
-from starlette.datastructures import Headers
+from starlette.datastructures import Headers, QueryParams
 from starlette.exceptions import HTTPException
 from starlette.responses import HTMLResponse, JSONResponse, PlainTextResponse, RedirectResponse, Response
 from starlette.staticfiles import StaticFiles
@@ -62,14 +62,19 @@ class ConsoleSite:
     async def _file(self, name: str, scope: Scope) -> Response:
         if name == "config.json":
             return JSONResponse({"auth_strategy": self._auth_strategy})
+        if f"{name.rstrip('/')}/" == MANUAL:  # the start page's links are relative
+            return RedirectResponse(f"/ui/{MANUAL}index.md", 302)
         try:
             if name.startswith(MANUAL):
-                return await self._manual_file(name.removeprefix(MANUAL) or "index.md", scope)
+                return await self._manual_file(name.removeprefix(MANUAL), scope)
             return await (self._terminal if name == "term.js" else self._files).get_response(name, scope)
         except HTTPException as error:
             return PlainTextResponse(f"{error.detail}. The console is at /ui/", error.status_code)
 
     async def _manual_file(self, name: str, scope: Scope) -> Response:
+        if name == "search":
+            query = QueryParams(scope["query_string"]).get("q", "")
+            return HTMLResponse(await run_in_threadpool(manual.results_page, query))
         if manual.is_page(name):
             return HTMLResponse(await run_in_threadpool(manual.page, name))
         return await self._manual.get_response(name, scope)
