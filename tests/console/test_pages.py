@@ -101,7 +101,7 @@ def test_every_page_passes_axe_and_fits_the_screen(page, demo, scheme, width):
     problems = []
     for path in (
         *("fleet", "servers", "launch", "journeys", "usage", "learn", "learn?chapter=failures", "learn?chapter=quiz"),
-        *("queue", "volumes", "images", "flavors", "quotas", "start", "account"),
+        *("learn?chapter=models", "queue", "volumes", "images", "flavors", "quotas", "start", "account"),
         f"hosts/{good['host']}",
         f"hosts/{good['host']}/devices/{good['devices'][0]['address']}",
         f"journeys/{bad['id']}",

@@ -25,7 +25,7 @@ export function sections() {
     journeys: can("jetbridge:servers:journey") && "Journeys",
     usage: can("jetbridge:usage") && "Usage",
     admin: admin && "Admin",
-    learn: isOperator() && "Learn",
+    learn: "Learn",
   }).flatMap(([id, label]) => (label ? { id, label, path: id === "admin" ? admin[0] : id } : []));
 }
 

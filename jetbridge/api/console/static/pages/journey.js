@@ -1,14 +1,14 @@
 // Replays one request on the map of the services, or follows it while it runs.
 
-import { icon } from "../components/icons.js";
 import { live } from "../components/live.js";
 import { jobPanel, serviceMap, serviceOf } from "../components/map.js";
 import { loadQueue, waitingNotice } from "../components/queue.js";
-import { button, card, empty, heading, hint, link, mono, tag } from "../components/ui.js";
+import { namedStep, replayControls } from "../components/replay.js";
+import { card, empty, heading, hint, link, mono, tag } from "../components/ui.js";
 import { CONSOLE, get, url } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { duration, elapsed, time } from "../lib/format.js";
-import { href, remember } from "../lib/route.js";
+import { href } from "../lib/route.js";
 import { failureNotice, forms, hopDetails, timeline } from "./journey-parts.js";
 import { outcomeBadge, titleOf } from "./journeys.js";
 
@@ -61,12 +61,7 @@ export default function journeyPage(visit) {
 /** Returns a function that takes the journey's latest state and gives its view. @param {Visit} visit @param {ExplainedJourney} journey */
 function player({ query, signal }, journey) {
   const following = query.has("follow") || (journey.outcome === "running" && !query.has("step"));
-  let at = query.has("step")
-    ? (Number.parseInt(query.get("step") ?? "", 10) || 1) - 1
-    : following
-      ? 0
-      : (journey.failure?.hop ?? 0);
-  let timer = 0;
+  const first = namedStep(query) ?? (following ? 0 : (journey.failure?.hop ?? 0));
   const job = jobPanel();
   const map = serviceMap(job);
   const [strip, rows, details] = [
@@ -74,15 +69,9 @@ function player({ query, signal }, journey) {
     h("div"),
     h("section", { class: "card hop", "aria-label": "Current step" }),
   ];
-  const position = h("span", { class: "hint", role: "status" });
-  const back = button([icon("back"), "Back"], () => select(at - 1));
-  const next = button(["Next", icon("next")], () => select(at + 1));
-  const toggle = button("", () => (timer ? pause() : play(true)), "primary play");
-  const last = () => journey.hops.length - 1;
 
-  /** @param {number} index */
-  function show(index) {
-    at = Math.max(0, Math.min(index, last()));
+  /** @param {number} at */
+  function draw(at) {
     const hop = journey.hops[at];
     const edge = (/** @type {HopView} */ each) => ({ from: serviceOf(each.from), to: serviceOf(each.to) });
     const failed = hop.error || at === journey.failure?.hop;
@@ -93,74 +82,24 @@ function player({ query, signal }, journey) {
         tone: failed ? "bad" : hop.undo ? "warn" : "info",
       },
     ]);
-    fill(strip, forms(journey, at, select));
-    fill(rows, timeline(journey, at, select));
+    fill(strip, forms(journey, at, controls.select));
+    fill(rows, timeline(journey, at, controls.select));
     fill(details, hopDetails(hop));
-    fill(
-      position,
-      `Step ${at + 1} of ${journey.hops.length}`,
-      journey.outcome === "running" && " · live",
-      h("span", "unseen", `: ${hop.title}`),
-    );
-    back.ariaDisabled = String(at === 0);
-    next.ariaDisabled = String(at === last());
+    return [journey.outcome === "running" && " · live", h("span", "unseen", `: ${hop.title}`)];
   }
 
-  /** @param {number} index */
-  function move(index) {
-    show(index);
-    remember({ step: at + 1, follow: "" });
-  }
-
-  /** @param {number} index */
-  function select(index) {
-    pause();
-    move(index);
-  }
-
-  function pause() {
-    clearInterval(timer);
-    timer = 0;
-    fill(toggle, icon("play"), "Play");
-  }
-
-  /** @param {boolean} rewind */
-  function play(rewind) {
-    const ended = () => at === journey.failure?.hop || (at === last() && journey.outcome !== "running");
-    if (rewind && ended()) move(0);
-    fill(toggle, icon("pause"), "Pause");
-    timer = setInterval(() => {
-      if (at < last() && !ended()) move(at + 1);
-      if (ended()) pause();
-    }, STEP_MS);
-  }
-
-  addEventListener(
-    "keydown",
-    (event) => {
-      const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-      if (step && !event.altKey && !event.metaKey && !event.shiftKey) select(at + step);
-    },
-    { signal },
-  );
-  signal.addEventListener("abort", pause);
-  if (following) play(false);
-  else pause();
-
-  const stage = h(
-    "section",
-    { class: "card stage", "aria-label": "Replay" },
-    h("div", "spread", h("div", "row", back, toggle, next), position),
-    map,
-    job,
-  );
+  const count = () => journey.hops.length;
+  /** @param {number} at */
+  const endsAt = (at) => at === journey.failure?.hop || (at === count() - 1 && journey.outcome !== "running");
+  const controls = replayControls(signal, { count, endsAt, draw, stepMs: STEP_MS }, first, following);
+  const stage = h("section", { class: "card stage", "aria-label": "Replay" }, controls.element, map, job);
   const view = [
     strip,
     h("div", "journey", stage, details, card("Timeline", rows, hint("Use the ← and → keys to step"))),
   ];
   return (/** @type {ExplainedJourney} */ latest) => {
     journey = latest;
-    show(at);
+    controls.redraw();
     return view;
   };
 }

@@ -44,6 +44,12 @@ const JOBS = {
   XML: "Tells libvirt which host device to give to the guest",
 };
 
+/** Shows the response to an answer, which on a phone may lie below the screen. @param {HTMLElement} result @param {Child} response */
+function respond(result, response) {
+  fill(result, response);
+  result.scrollIntoView({ block: "nearest" });
+}
+
 export function questions() {
   return h(
     "div",
@@ -52,7 +58,10 @@ export function questions() {
       const result = h("div", { role: "status" });
       const choices = answers.map(([answer, why], at) => {
         const change = () =>
-          fill(result, at === correct ? notice("good", "Correct", why) : notice("warn", "Not quite. Try again.", why));
+          respond(
+            result,
+            at === correct ? notice("good", "Correct", why) : notice("warn", "Not quite. Try again.", why),
+          );
         return h("label", "choice", h("input", { type: "radio", name: `question-${number}`, on: { change } }), answer);
       });
       return card(`Question ${number + 1}`, h("fieldset", "choices", h("legend", "", text), choices, result));
@@ -61,7 +70,7 @@ export function questions() {
 }
 
 export function exercise() {
-  const result = h("div", { role: "status" });
+  const result = h("div", { class: "response", role: "status" });
   const stages = Object.keys(JOBS);
   let picked = "";
 

@@ -4,6 +4,7 @@ import { edges, jobPanel, serviceMap } from "../components/map.js";
 import { card, facts, heading, hint, mono, table, tabs } from "../components/ui.js";
 import { h } from "../lib/dom.js";
 import { withQuery } from "../lib/route.js";
+import { exampleJourney } from "./learn-journey.js";
 import { exercise, questions } from "./learn-quiz.js";
 
 const COMMON = edges(
@@ -119,14 +120,17 @@ const FAILURES = {
   ],
 };
 
+/** @type {{id: string, label: string, view: (visit: Visit) => Child}[]} */
 const CHAPTERS = [
-  { id: "", label: "The four models", view: models },
+  { id: "", label: "The journey", view: exampleJourney },
+  { id: "models", label: "The four models", view: models },
   { id: "failures", label: "Common failures", view: failures },
   { id: "quiz", label: "Test yourself", view: () => [questions(), exercise()] },
 ];
 
 /** @param {Visit} visit */
-export default function learnPage({ query }) {
+export default function learnPage(visit) {
+  const { query } = visit;
   const at = Math.max(
     0,
     CHAPTERS.findIndex(({ id }) => id === query.get("chapter")),
@@ -135,7 +139,7 @@ export default function learnPage({ query }) {
   return [
     heading("Learn", { text: "How one line in a flavor becomes a device in a guest." }),
     tabs("chapter", Object.fromEntries(CHAPTERS.map(({ id, label }) => [id, label])), CHAPTERS[at].id),
-    CHAPTERS[at].view(),
+    CHAPTERS[at].view(visit),
     next &&
       h(
         "div",
