@@ -9,13 +9,18 @@ from sqlalchemy.engine import Connection
 
 from jetbridge.db import pci_devices
 from jetbridge.db.holdings import ACCELERATOR, PCI, VGPU
-from jetbridge.db.tables import device_holdings
+from jetbridge.db.tables import accelerators, device_holdings
 from jetbridge.formats.pci_ids import product_name
+from jetbridge.model.device_category import Category, of_accelerator
+from jetbridge.model.gpu_state import is_gpu
 from jetbridge.pci.assessment import is_for_compute
 
 _h = device_holdings.c
 _KEY = _h.instance_uuid, _h.kind, _h.model
 _HELD = sa.select(*_KEY, sa.func.count()).where(_h.ended_at.is_(None)).group_by(*_KEY)
+_HELD_OTHERS = sa.select(_h.model).where(_h.ended_at.is_(None), _h.category != Category.GPU.value).distinct()
+_a = accelerators.c
+_ACCELERATORS = sa.select(_a.vendor_id, _a.product_id, _a.device_type, _a.resource_class).distinct()
 
 
 def gpu_models(conn: Connection) -> set[tuple[str, str]]:
@@ -25,6 +30,17 @@ def gpu_models(conn: Connection) -> set[tuple[str, str]]:
         for vendor, product, pci_class in pci_devices.models(conn)
         if is_for_compute({"vendor_id": vendor, "product_id": product, "class": pci_class})
     }
+
+
+def other_models(conn: Connection) -> set[str]:
+    """Return the names of the models that are no GPUs, such as FPGAs. Only holdings name those of an external Cyborg."""
+    ids = {
+        (vendor, product) for vendor, product, pci_class in pci_devices.models(conn) if not is_gpu(vendor, pci_class)
+    }
+    for vendor, product, device_type, resource_class in conn.execute(_ACCELERATORS):
+        if of_accelerator(device_type, resource_class) is not Category.GPU:
+            ids.add((vendor, product))
+    return {product_name(*each) for each in ids}.union(conn.scalars(_HELD_OTHERS))
 
 
 class Gpus:

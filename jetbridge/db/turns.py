@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from datetime import datetime
+from functools import cache
 from typing import Any, NamedTuple
 
 import sqlalchemy as sa
@@ -13,6 +14,7 @@ from jetbridge.db.codec import flavor_from_text
 from jetbridge.db.connection import Connection
 from jetbridge.db.gpus import Gpus
 from jetbridge.db.tables import device_holdings, instance_extra, instances
+from jetbridge.model.waiting import is_preemptible
 
 
 class Turn(NamedTuple):
@@ -33,6 +35,7 @@ class Turn(NamedTuple):
     name: str = ""
     reservations: tuple[str, ...] = ()
     is_stranded: bool = False
+    is_preemptible: bool = False
 
 
 _h, _i, _x = device_holdings.c, instances.c, instance_extra.c
@@ -62,13 +65,14 @@ def ended(conn: Connection, gpus: Gpus, after: datetime, until: datetime | None 
 
 def current(conn: Connection, gpus: Gpus, down_hosts: Collection[str], now: datetime) -> Iterator[Turn]:
     timers, members = queue_inputs.timers(conn), reservation_members.read(conn, now)
-    lost = lost_devices.holding_ids(conn)
+    lost, flavor_of = lost_devices.holding_ids(conn), cache(flavor_from_text)
     for holding, server, name, flavor, kind, model, host, address, project, user, start in conn.execute(_CURRENT):
         if not gpus.include(kind, model):
             continue
         timer, member = timers.get(server), members.get(server)
-        ends = timer.deadline(flavor_from_text(flavor)) if timer else None, member.until if member else None
+        ends = timer.deadline(flavor_of(flavor)) if timer else None, member.until if member else None
         is_stranded = host in down_hosts or holding in lost
         end = min((max(each, now) for each in ends if each and not is_stranded), default=None)
         chain = member.chain if member else ()
-        yield Turn(model, host, address, project, user, start, end, server, name, chain, is_stranded)
+        gives_way = is_preemptible(flavor_of(flavor))
+        yield Turn(model, host, address, project, user, start, end, server, name, chain, is_stranded, gives_way)

@@ -30,6 +30,7 @@ class TimelineTurn(TypedDict):
     in_reservation: bool
     is_stranded: bool
     """Its host is down or has lost the card, so no deadline frees it."""
+    is_preemptible: bool
 
 
 class TimelineCard(TypedDict):
@@ -38,6 +39,8 @@ class TimelineCard(TypedDict):
     address: str | None
     state: FleetDeviceState
     """As on the fleet page."""
+    is_reserved: bool
+    """It is free, but a reservation that has begun keeps such a card."""
     past: list[TimelineTurn]
     holder: TimelineTurn | None
 
@@ -46,17 +49,20 @@ class TimelineRequest(TypedDict):
     party: TimelineParty | None
     count: int
     position: int | None
-    """Null once it has its devices, and if the scheduler does not respond."""
+    """Among the requests for this model. Null once it has its devices, and if the scheduler does not respond."""
     since: str | None
     """Null unless the caller can look it up."""
     start: str | None
     """Null if no start is known."""
     end: str | None
     in_reservation: bool
+    is_preemptible: bool
 
 
 class TimelineReservation(TypedDict):
     party: TimelineParty | None
+    flavor: str | None
+    """Null unless the caller can look it up."""
     count: int
     in_use: int
     start: str
@@ -84,7 +90,7 @@ class TimelineModel(TypedDict):
 
     name: str
     """Empty for the reservations without GPUs."""
-    unit: Literal["GPU", "vGPU"]
+    unit: Literal["GPU", "vGPU", "device"]
     total: int
     """0 if no host reports the model, as with an external Cyborg."""
     in_use: int

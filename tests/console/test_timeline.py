@@ -212,3 +212,29 @@ def test_the_first_page_lists_faults_and_flavors_that_can_no_longer_start(page, 
     check_layout(page, "first-page-faults")
     link(page, "A host is down").click()
     expect(page.locator("td[data-label=Host]")).to_have_text(["gpu1"])
+
+
+def test_an_unused_reservation_a_preemptible_holder_and_an_fpga_are_shown_as_they_are(page, lab):
+    fpga = {"vendor_id": "10ee", "product_id": "5004"}
+    devices = host("fpga1", [gpu(0x21, **fpga, **{"class": "0x120000"})])
+    config = CONFIG | {"pci": CONFIG["pci"] | {"device_spec": [A100, fpga]}}
+    lab.cloud.reload(fleet(CARDS, host("gpu2", [A40]), devices, **config))
+    lab.cloud.wait_hosts_reported()
+    lab.cloud.flavor("spot", ONE | {"jetbridge:preemptible": "true"}, id="spot")
+    lab.reserve("ann", "paper", "open", 0, "1d")
+    lab.run("dan", "thesis", "open")
+    lab.run("carol", "sweep", "spot")
+    for number in range(4):
+        lab.run("amy", f"desk{number}", "desk")
+    lab.wait("ann", "one-more-desk", "desk")
+    lab.wait("carol", "big-run", "all")
+
+    sign_in(page, lab.cloud, "ann", "queue")
+    expect(lane(page, "Reserved, not in use")).to_contain_text("Card")
+    expect(timeline(page).locator("section", has_text="A100")).not_to_contain_text("Free")
+    expect(lane(page, "paper")).to_contain_text("unused · flavor open")
+    expect(lane(page, "sweep")).to_contain_text("carol · sweep · stops when others need it")
+    expect(timeline(page)).to_contain_text("The device is free.")
+    for name in "one-more-desk", "big-run":
+        expect(lane(page, name).locator(".label")).to_contain_text(f"1. {name}")
+    check_layout(page, "timeline-as-it-is")

@@ -18,7 +18,7 @@ from jetbridge.db import generations, inventory, kinds, queue, queue_inputs, res
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.db.gpus import Gpus, gpu_models
+from jetbridge.db.gpus import Gpus, gpu_models, other_models
 from jetbridge.db.holdings import VGPU
 from jetbridge.db.inventory import HostInventory
 from jetbridge.db.queue import QueuedRequest
@@ -26,6 +26,7 @@ from jetbridge.db.turns import Turn
 from jetbridge.model.hourly_use import HourlyUse, whole_hour
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import OUT_OF_SERVICE, Reservation
+from jetbridge.model.waiting import is_preemptible
 from jetbridge.rpc.replies import QueuePlace
 from jetbridge.views.states import FleetDeviceState
 
@@ -54,6 +55,7 @@ class Booking(NamedTuple):
     end: datetime
     risk: str | None = None
     flavor: str = ""
+    hosts: tuple[str, ...] = ()
 
 
 class Expected(NamedTuple):
@@ -69,6 +71,7 @@ class Expected(NamedTuple):
     start: datetime | None = None
     end: datetime | None = None
     reservation: str | None = None
+    is_preemptible: bool = False
 
 
 @dataclass
@@ -79,6 +82,7 @@ class ModelUse:
     """
 
     has_vgpus: bool = False
+    is_gpu: bool = True
     states: Counter[str] = field(default_factory=Counter)
     cards: dict[tuple[str, str], FleetDeviceState] = field(default_factory=dict)
     past: list[Turn] = field(default_factory=list)
@@ -119,6 +123,7 @@ class GpuUse(NamedTuple):
             spec = each.spec
             position, place = places.get(spec.instance_uuid, (None, None))
             request = Expected(spec.instance_uuid, each.name, spec.project_id, each.user_id, 0, each.since, position)
+            request = request._replace(is_preemptible=is_preemptible(spec.flavor))
             request, host = self._with_turn(request, place) if place else (request, "")
             for model, count in self.gpus_on(spec, host).items():
                 found[model].append(request._replace(gpus=count))
@@ -161,6 +166,8 @@ class SharedGpuUse:
             model.current.append(turn)
             if (turn.host, turn.address) not in model.cards:  # as with an external Cyborg
                 model.cards.clear()
+        for name in other_models(conn) & models.keys():
+            models[name].is_gpu = False
         self._add_past(conn, gpus, models, now)
 
         waiting, booked = queue.listing(conn), reservations.current(conn, now)
@@ -251,4 +258,5 @@ def _bookings(reservation: Reservation, gpus_on: GpusOn) -> Iterator[tuple[str, 
     owner, period = (reservation.project, reservation.user), (reservation.start, reservation.end)
     for model, count in (counts or {"": 0}).items():
         placed = count * (reservation.count - missing) // reservation.count
-        yield model, Booking(reservation.id, reservation.name, *owner, count, placed, *period, risk, flavor)
+        booking = Booking(reservation.id, reservation.name, *owner, count, placed, *period, risk, flavor)
+        yield model, booking._replace(hosts=reservation.hosts)

@@ -116,12 +116,12 @@ def _model(name: str, use: ModelUse, waiting: Sequence[Expected], viewer: Viewer
     named = [each for each in use.current if viewer.may_name(each.project)] if use.is_band else []
     return {
         "name": name,
-        "unit": "vGPU" if use.has_vgpus else "GPU",
+        "unit": "vGPU" if use.has_vgpus else "GPU" if use.is_gpu else "device",
         "total": use.states.total(),
         "in_use": sum(not each.is_stranded for each in use.current),
         "reserved": reserved,
         "free": use.states[kinds.FREE] - reserved,
-        "cards": list(_cards(use, viewer, window)) if use.cards else [],
+        "cards": list(_cards(use, _kept_cards(use, reserved, window.now), viewer, window)) if use.cards else [],
         "band": _band(use, waiting, viewer, window) if use.is_band else None,
         "holders": _holders(named, viewer),
         "people": _people(named, viewer),
@@ -137,20 +137,40 @@ def _reserved_now(use: ModelUse, in_use: Counter[str], now: datetime) -> int:
     return min(unused, use.states[kinds.FREE])  # the rest is still with the previous holder
 
 
-def _cards(use: ModelUse, viewer: Viewer, window: _Window) -> Iterator[TimelineCard]:
+def _kept_cards(use: ModelUse, count: int, now: datetime) -> set[tuple[str, str]]:
+    """Choose the free cards that stand for the unused part of the reservations, from their hosts if possible."""
+    promised = Counter[str]()
+    for booking in use.bookings:
+        for host in booking.hosts if booking.start <= now else ():
+            promised[host] += booking.gpus // len(booking.hosts)
+    promised.subtract(turn.host for turn in use.current if turn.reservations)
+    free = [card for card, state in use.cards.items() if state == kinds.FREE]
+    on_those_hosts = []
+    for host, address in free:
+        if promised[host] > 0:
+            promised[host] -= 1
+            on_those_hosts.append((host, address))
+    return set(list(dict.fromkeys([*on_those_hosts, *free]))[:count])
+
+
+def _cards(use: ModelUse, kept: set[tuple[str, str]], viewer: Viewer, window: _Window) -> Iterator[TimelineCard]:
     on_card = defaultdict[tuple[str, str], list[Turn]](list)
     past = sorted((each for each in use.past if each.end and each.end > window.start), key=lambda each: each.start)
     for turn in [*past, *use.current]:
         on_card[turn.host, turn.address].append(turn)
     for (host, address), state in use.cards.items():
-        yield _card(host, address, state, _merged(on_card[host, address], viewer), viewer)
+        turns = _merged(on_card[host, address], viewer)
+        yield _card(host, address, state, turns, viewer, is_reserved=(host, address) in kept)
 
 
-def _card(host: str, address: str, state: FleetDeviceState, turns: Sequence[Turn], viewer: Viewer) -> TimelineCard:
+def _card(
+    host: str, address: str, state: FleetDeviceState, turns: Sequence[Turn], viewer: Viewer, *, is_reserved: bool
+) -> TimelineCard:
     return {
         "host": host if viewer.shows_hosts else None,
         "address": address if viewer.shows_hosts else None,
         "state": state,
+        "is_reserved": is_reserved,
         "past": [_turn(each, 1, viewer) for each in turns if not each.server],
         "holder": next((_turn(each, 1, viewer) for each in turns if each.server), None),
     }
@@ -181,6 +201,7 @@ def _turn(turn: Turn, count: int, viewer: Viewer) -> TimelineTurn:
         "end": timestamp(turn.end),
         "in_reservation": bool(turn.reservations),
         "is_stranded": turn.is_stranded,
+        "is_preemptible": turn.is_preemptible,
     }
 
 
@@ -199,17 +220,20 @@ def _people(named: Iterable[Turn], viewer: Viewer) -> list[TimelinePerson]:
 
 
 def _requests(waiting: Sequence[Expected], viewer: Viewer, *, has_nameless: bool) -> list[TimelineRequest]:
+    queued = (each for each in waiting if each.position)
+    positions = {each.server: position for position, each in enumerate(queued, 1)}
     shown = [each for each in waiting if has_nameless or viewer.may_name(each.project)]
     later_own = [each for each in shown[ROWS:] if viewer.owns(each)][:OWN_ROWS]
     return [
         {
             "party": viewer.party(each, each.server),
             "count": each.gpus,
-            "position": each.position,
+            "position": positions.get(each.server),
             "since": timestamp(each.since) if viewer.context.sees(each.project) else None,
             "start": timestamp(each.start),
             "end": timestamp(each.end),
             "in_reservation": each.reservation is not None,
+            "is_preemptible": each.is_preemptible,
         }
         for each in shown[:ROWS] + later_own
     ]
@@ -228,6 +252,7 @@ def _reservations(
             found.append(
                 {
                     "party": party,
+                    "flavor": each.flavor if is_ours else None,
                     "count": each.gpus,
                     "in_use": used,
                     "start": timestamp(each.start),

@@ -7,6 +7,7 @@ import { link } from "./ui.js";
 
 const DAY = 86_400_000;
 const OTHERS = "Another project";
+const GIVES_WAY = "stops when others need it";
 
 /** @type {Record<string, string>} */
 export const UNHELD = {
@@ -50,9 +51,10 @@ export function person(party) {
 export const serverName = (party) => (party?.id ? link(party.name, ["servers", party.id]) : (party?.name ?? OTHERS));
 
 /** @param {TimelineTurn} turn @param {string} now */
-function turnEnd({ end, in_reservation, is_stranded }, now) {
+function turnEnd({ end, in_reservation, is_stranded, is_preemptible }, now) {
   if (is_stranded) return "out of service";
-  return end ? [in_reservation ? "reserved until " : "until ", clock(end, now)] : "no time limit";
+  const until = end && [in_reservation ? "reserved until " : "until ", clock(end, now)];
+  return is_preemptible ? joined([until, GIVES_WAY]) : until || "no time limit";
 }
 
 /** @param {TimelineTurn} turn @param {string} now */
@@ -71,20 +73,24 @@ export function pastText(past, now) {
 }
 
 /** @param {TimelineRequest} request @param {string} now */
-export function requestText({ start, end, since, position, in_reservation }, now) {
+export function requestText({ start, end, since, position, in_reservation, is_preemptible }, now) {
   const waited = since && `has waited ${length(since, now)}`;
   if (!start) return joined([position ? "No start is known" : "Is starting, or has no place yet", waited]);
   const limit = end && (in_reservation ? [", reserved until ", clock(end, now)] : `, for up to ${length(start, end)}`);
-  return joined([["From about ", clock(start, now), limit], !end && "no time limit", waited]);
+  return joined([
+    ["From about ", clock(start, now), limit],
+    is_preemptible ? GIVES_WAY : !end && "no time limit",
+    waited,
+  ]);
 }
 
 /** @param {TimelineReservation} reservation @param {string} now */
-export function reservationText({ start, end, count, in_use, risk }, now) {
+export function reservationText({ start, end, count, in_use, risk, flavor }, now) {
   const use = count > 0 && (in_use === count ? "in use" : in_use ? `${in_use} of ${count} in use` : "unused");
   const period = hasBegun(start, now)
     ? [["Until ", clock(end, now)], use]
     : [[clock(start, now), " to ", clock(end, now)]];
-  return joined([...period, risk && h("b", "risk", `At risk: ${risk}`)]);
+  return joined([...period, flavor && `flavor ${flavor}`, risk && h("b", "risk", `At risk: ${risk}`)]);
 }
 
 /** `now` is a whole minute. @param {string} start @param {string} now */

@@ -133,7 +133,8 @@ function section(model, axis) {
 
 /** The cards with nothing to draw share one row, unless no card has anything. @param {TimelineCard[]} cards @param {Axis} axis */
 function cardRows(cards, axis) {
-  const isBlank = (/** @type {TimelineCard} */ each) => each.state === "free" && !each.holder && !each.past.length;
+  const isBlank = (/** @type {TimelineCard} */ each) =>
+    each.state === "free" && !each.is_reserved && !each.holder && !each.past.length;
   const blank = cards.filter(isBlank);
   if (blank.length === cards.length) return [];
   const rows = cards.map((each, at) => !(blank.length > 1 && isBlank(each)) && cardRow(each, at + 1, axis));
@@ -141,7 +142,7 @@ function cardRows(cards, axis) {
 }
 
 /** @param {TimelineCard} card @param {number} number @param {Axis} axis */
-function cardRow({ host, address, state, past, holder }, number, axis) {
+function cardRow({ host, address, state, is_reserved, past, holder }, number, axis) {
   const label =
     host && address
       ? [link(host, ["hosts", host, "devices", address]), h("span", "hint", ` ${address.replace(/^0000:/, "")}`)]
@@ -151,7 +152,9 @@ function cardRow({ host, address, state, past, holder }, number, axis) {
     const element = bar(`${side(each)} past`, each, axis, fits && each.party?.user);
     return element && Object.assign(element, { title: `${words.person(each.party)}: ${exactly(each)}` });
   });
-  const text = holder ? words.holderText(holder, axis.now) : hint(words.UNHELD[state]);
+  const text = holder
+    ? words.holderText(holder, axis.now)
+    : hint(is_reserved ? "Reserved, not in use" : words.UNHELD[state]);
   const element = row(label, [bars, holder && heldBar(holder, axis)], text, holder, axis);
   element.append(h("div", "hint spoken", words.pastText(past, axis.now)));
   return element;
