@@ -56,3 +56,11 @@ class UsageReport(TypedDict):
     """The total hours of each other category that has any."""
     unused_reservations: list[UnusedReservation]
     """The hours that were reserved and not used. They count in the queue, but not in ``rows`` or ``total_hours``."""
+
+
+class UsagePage(TypedDict):
+    report: UsageReport
+    csv: str
+    """The report as ``jetbridge usage --csv`` prints it."""
+    daily: list[UsageRow]
+    """The same hours by the last grouping and by day."""

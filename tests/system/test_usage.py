@@ -8,8 +8,8 @@ from datetime import timedelta
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.cli.member.usage import write_csv
 from jetbridge.db.clock import utcnow
+from jetbridge.formats.usage_csv import usage_csv
 from tests.system.cloud import running
 from tests.system.quotas import FLAVORS, FLEET, T4_CLASS
 from tests.system.teams import PROJECTS, Teams, with_users
@@ -108,9 +108,9 @@ def test_the_command_prints_csv(history, capsys):
 @pytest.mark.parametrize(
     "name", ["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", '="a","b"', "007", "1e5", "3/4", "TRUE"]
 )
-def test_a_csv_cell_stays_text(name, capsys):
-    write_csv(
+def test_a_csv_cell_stays_text(name):
+    file = usage_csv(
         {"by": ["server"], "rows": [{"server": name, "device_hours": 1.5, "busy_hours": None, "measured_hours": 0}]}
     )
-    _, (text, hours, _, _) = csv.reader(capsys.readouterr().out.splitlines())
+    _, (text, hours, _, _) = csv.reader(file.splitlines())
     assert (text[0], text[1:].strip(), hours) == ("'", name.strip(), "1.5")

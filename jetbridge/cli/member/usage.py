@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import csv
-import re
 import sys
 from collections import defaultdict
-from collections.abc import Callable
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Annotated
 
@@ -21,7 +18,6 @@ from jetbridge.cli.shared.typed_times import TIME_HELP, with_zone
 if TYPE_CHECKING:
     from jetbridge.views.usage import UsageReport, UsageRow
 
-_HOURS = ("device_hours", "busy_hours", "measured_hours")
 _DEVICES = {
     "gpu": ("GPU", "GPU-hours"),
     "drive": ("drive", "hours of drives"),
@@ -29,8 +25,6 @@ _DEVICES = {
     "other": ("other device", "hours of other devices"),
 }
 """Each category's device and unit."""
-_NOT_TEXT = re.compile(r"\s*(?:[=+\-@'\uff1d\uff0b\uff0d\uff20].*|[\d.][\d\s.,:/%e+-]*|true|false)", re.IGNORECASE)
-"""Cells that a spreadsheet reads as a formula, number, date or boolean."""
 
 
 @with_service
@@ -66,6 +60,7 @@ def usage(
       jetbridge usage --month 2026-03 --csv > march.csv
     """
     from jetbridge.cli.shared.output import note, print_json
+    from jetbridge.formats.usage_csv import usage_csv
 
     if as_csv and as_json:
         raise CliError("give either --csv or --json", USAGE)
@@ -81,7 +76,7 @@ def usage(
     if as_json:
         print_json(report)
     elif as_csv:
-        write_csv(report)
+        sys.stdout.write(usage_csv(report))
     else:
         _print_report(report)
     if not as_json:
@@ -94,7 +89,7 @@ def _print_report(report: UsageReport) -> None:
 
     device, unit = _DEVICES[report["category"]]
     period = f"from {local_time(report['start'])} to {local_time(report['end'])}"
-    rows = [(*(row[name] for name in report["by"]), *_hours(row, "{:.2f}".format)) for row in report["rows"]]
+    rows = [(*(row[name] for name in report["by"]), *_hours(row)) for row in report["rows"]]
     heading = "GPU-HOURS" if report["category"] == "gpu" else "HOURS"
     print_table(
         [*map(str.upper, report["by"]), heading, "BUSY", "MEASURED"], rows, empty=f"no {device} was held {period}"
@@ -114,24 +109,9 @@ def _note_unused(report: UsageReport, unit: str) -> None:
         note(f"reserved and not used by {cell(user)} of {cell(project)}: {total:.2f} {unit}")
 
 
-def write_csv(report: UsageReport) -> None:
-    writer = csv.writer(sys.stdout, quoting=csv.QUOTE_NONNUMERIC)
-    writer.writerow([*report["by"], *_HOURS])
-    for row in report["rows"]:
-        cells = (row[name] if name == "day" else _as_text(row[name]) for name in report["by"])
-        writer.writerow([*cells, *_hours(row, lambda hours: round(hours, 4))])
-
-
-def _hours(row: UsageRow, form: Callable[[float], object]) -> list[object]:
-    hours = row["device_hours"], row["busy_hours"], row["measured_hours"]
-    return [None if each is None else form(each) for each in hours]
-
-
-def _as_text(value: str) -> str:
-    from jetbridge.cli.shared.output import cell
-
-    text = cell(value)
-    return f"'{text}" if _NOT_TEXT.fullmatch(text) else text
+def _hours(row: UsageRow) -> list[str | None]:
+    figures = row["device_hours"], row["busy_hours"], row["measured_hours"]
+    return [None if hours is None else f"{hours:.2f}" for hours in figures]
 
 
 def _month(text: str) -> tuple[str, str]:
