@@ -16,6 +16,12 @@ class UserDataCheck(TypedDict):
     warning: str | None
 
 
+class ImageOwner(TypedDict):
+    user: str
+    """The person's name. It names the project too if that is not the caller's, or if no person is known."""
+    is_own: bool
+
+
 class ImageChoice(TypedDict):
     id: str
     name: str | None
@@ -23,6 +29,8 @@ class ImageChoice(TypedDict):
     """The tiny image that ships with Jetbridge."""
     iso: bool
     hidden: bool
+    owner: ImageOwner | None
+    """Null for a public image."""
 
 
 class ImageChoices(TypedDict):

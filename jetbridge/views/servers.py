@@ -116,6 +116,8 @@ class ServerDetail(ServerView):
     firmware: str | None
     login_name: str | None
     """The account for SSH."""
+    public_key: str | None
+    """The SSH key that the server got last. The key pair of its name may have another one by now."""
     unfinished_requests: list[str]
     """The IDs of the requests to which its ``task_state`` is due."""
 

@@ -1,6 +1,7 @@
 """Changing and deleting keys, images, flavors, users and quotas, and input that is refused."""
 
 import gzip
+import subprocess
 
 import httpx
 import yaml
@@ -8,7 +9,7 @@ from playwright.sync_api import expect
 
 from jetbridge.api.compute.keypairs import generate
 from tests.console.conftest import PASSWORD
-from tests.console.steps import button, confirm, sign_in, submit
+from tests.console.steps import button, check_layout, confirm, sign_in, submit
 
 
 def test_a_public_key_is_added_and_deleted_and_a_private_key_is_never_sent(page, cloud):
@@ -48,7 +49,13 @@ def test_an_application_credential_is_shown_once_logs_in_and_is_deleted(page, cl
     assert cloud.client.post(f"{auth['auth_url']}/auth/tokens", json=login).status_code == 401
 
 
-def test_an_image_is_edited_and_deleted_and_a_refused_upload_leaves_nothing(page, cloud):
+def cut_qcow2(folder):
+    (folder / "disk").write_bytes(bytes(range(256)) * 1024)
+    subprocess.run(["qemu-img", "convert", "-O", "qcow2", folder / "disk", folder / "disk.qcow2"], check=True)
+    return (folder / "disk.qcow2").read_bytes()[:-70_000]
+
+
+def test_an_image_is_edited_and_deleted_and_a_refused_upload_leaves_nothing(page, cloud, tmp_path):
     def images():
         return {each["name"]: each for each in cloud.client.get(f"{cloud.url}/image/v2/images").json()["images"]}
 
@@ -64,8 +71,17 @@ def test_an_image_is_edited_and_deleted_and_a_refused_upload_leaves_nothing(page
     expect(page.get_by_role("dialog")).to_contain_text("Unpack it first")
     upload("broken.qcow2", b"QFI\xfb" + bytes(4096))
     expect(page.get_by_role("dialog")).to_contain_text("qcow2 image")
+    for content, reason in [
+        (b"<!DOCTYPE html><title>404 Not Found</title>", "is a web page"),
+        (b"", "is empty"),
+        (bytes(4096), "has no boot sector"),
+        (cut_qcow2(tmp_path), "is incomplete"),
+    ]:
+        upload("debian.qcow2", content)
+        expect(page.get_by_role("dialog")).to_contain_text(reason)
+    check_layout(page, "image-refused")
     assert images() == before
-    upload("disk.raw", bytes(4096))
+    upload("disk.raw", bytes(510) + b"\x55\xaa" + bytes(3584))
     expect(page.locator("dialog")).to_have_count(0)
     button(page, "Edit: mine").click()
     page.get_by_label("Boot with UEFI").check()

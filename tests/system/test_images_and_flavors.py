@@ -94,10 +94,15 @@ def test_a_failure_leaves_no_image_and_no_download(cloud, jetbridge, mirror, tmp
     (tmp_path / "cut.xz").write_bytes(lzma.compress(gpt_disk(ESP))[:-40])
     for name, packer in {"bad.gz": gzip, "bad.bz2": bz2}.items():
         (tmp_path / name).write_bytes(packer.compress(gpt_disk(ESP))[:-12] + bytes(4096))
+    (tmp_path / "empty").touch()
+    (tmp_path / "zeros").write_bytes(bytes(4096))
     before = images(cloud)
     for words, code, text in [
         ([f"{mirror}/missing"], 1, "answered 404"),
-        ([f"{mirror}/"], 1, "may be a web page"),
+        ([f"{mirror}/"], 1, "is a web page"),
+        ([f"{mirror}/", "--format", "raw"], 1, "is a web page"),
+        ([tmp_path / "empty", "--format", "raw"], 1, "is empty"),
+        ([tmp_path / "zeros"], 1, "has no boot sector"),
         ([f"{mirror}/disk", "--checksum", "0" * 64], 1, "nothing was uploaded"),
         ([f"{mirror}/cut.xz"], 1, "cannot unpack"),
         ([tmp_path / "bad.gz"], 1, "cannot unpack"),

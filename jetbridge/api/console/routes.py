@@ -22,9 +22,11 @@ from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.guest_state import guest_states
 from jetbridge.api.jetbridge.jobs import job_view
 from jetbridge.api.jetbridge.load import summaries
-from jetbridge.api.jetbridge.names import NamesOf
+from jetbridge.api.jetbridge.names import Names, NamesOf
+from jetbridge.api.jetbridge.usage import usage
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns, returns_file
+from jetbridge.api.times import parse_time
 from jetbridge.config.volume_options import uses_cinder
 from jetbridge.db import activity, choices, holdings, reservation_members, routed, time_limits
 from jetbridge.db import images as image_rows
@@ -32,11 +34,13 @@ from jetbridge.db import servers as server_rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.formats.invitation import fingerprint_of
+from jetbridge.formats.usage_csv import usage_csv
 from jetbridge.formats.user_data import why_ignored
 from jetbridge.identity.invitation import authority_pem
 from jetbridge.image.access import may_delete
 from jetbridge.image.store import TINY_ID
-from jetbridge.model.image import ImageStatus, Visibility
+from jetbridge.model.context import RequestContext
+from jetbridge.model.image import Image, ImageStatus, Visibility
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import Timer, has_limit
@@ -47,6 +51,7 @@ from jetbridge.views.console import (
     DeletableImages,
     DeviceChoices,
     ImageChoices,
+    ImageOwner,
     NetworkChoices,
     ServerActivities,
     ServerOwners,
@@ -58,6 +63,7 @@ from jetbridge.views.console_journeys import ExplainedJourney, ServerRequestList
 from jetbridge.views.holdings import DeviceHistory, HoldingList, NamedHolding
 from jetbridge.views.session import ClientDownload, SessionView
 from jetbridge.views.timeline import TimelineView
+from jetbridge.views.usage import UsagePage
 
 PAGE = 25
 Offset = Annotated[int, Query(ge=0, lt=2**31)]
@@ -127,7 +133,7 @@ def revision(server_id: str, call: ComputeCall) -> ServerRevision:
 
 # The browser cannot reach an external Glance or Neutron, so the API lists their objects for it.
 @router.get("/images", dependencies=[needs("get_images")], **returns(ImageChoices))
-def images(services: ServicesOf, context: ContextOf) -> ImageChoices:
+def images(services: ServicesOf, context: ContextOf, names: NamesOf) -> ImageChoices:
     """List the ``images`` that the launch form offers."""
     active = (each for each in services.image_catalog.list(context) if each.status is ImageStatus.ACTIVE)
     # The launch form preselects the first image, and admins also see the private images of other projects.
@@ -136,6 +142,7 @@ def images(services: ServicesOf, context: ContextOf) -> ImageChoices:
         key=lambda each: (
             each.owner != context.project and each.visibility is not Visibility.PUBLIC,
             each.id == TINY_ID,
+            each.visibility is not Visibility.PUBLIC and each.user_id != context.user,
         ),
     )
     return {
@@ -146,10 +153,24 @@ def images(services: ServicesOf, context: ContextOf) -> ImageChoices:
                 "builtin": each.id == TINY_ID,
                 "iso": each.disk_format == "iso",
                 "hidden": each.os_hidden,
+                "owner": _image_owner(each, context, names),
             }
             for each in ordered
         ]
     }
+
+
+def _image_owner(image: Image, context: RequestContext, names: Names) -> ImageOwner | None:
+    if image.visibility is Visibility.PUBLIC:
+        return None
+    if not context.sees(image.owner):
+        return {"user": "another project", "is_own": False}
+    project = f"project {names.projects.get(image.owner, image.owner)}"
+    if image.user_id is None:
+        return {"user": project, "is_own": False}
+    if image.owner != context.project:
+        return {"user": f"{names.user(image.user_id)}, {project}", "is_own": False}
+    return {"user": names.user(image.user_id), "is_own": image.user_id == context.user}
 
 
 @router.get("/networks", dependencies=[needs("get_network")], **returns(NetworkChoices))
@@ -198,6 +219,27 @@ def gpu_timeline(call: ComputeCall, names: NamesOf, span: timeline.Span = "days"
     places = server_sentences.forecast_if_available(services, call.context, use.queue)
     viewer = timeline.Viewer(call.context, names, shows_names, call.allowed("jetbridge:hosts:list"))
     return timeline.view(use, use.expected(places), viewer, span, utcnow(), allows_reservations=allows_reservations)
+
+
+@router.get("/usage", dependencies=[needs("jetbridge:usage")], **returns(UsagePage))
+def usage_page(
+    call: ComputeCall,
+    names: NamesOf,
+    start: str | None = None,
+    end: str | None = None,
+    by: str = "project,user,model",
+    project: str | None = None,
+    category: str = "gpu",
+) -> UsagePage:
+    """Show the ``report`` of ``/usage`` with its ``csv`` file and its ``daily`` hours.
+
+    A period that has not ended is cut off at a whole second, so that the report's ``end`` gives the same figures again.
+    """
+    now = utcnow().replace(microsecond=0)
+    cut_off = timestamp(min(parse_time("end", end, slashes=True) or now, now))
+    report = usage(call, names, start, cut_off, by, project, category)
+    daily = usage(call, names, start, cut_off, f"{report['by'][-1]},day", project, category)
+    return {"report": report, "csv": usage_csv(report), "daily": daily["rows"]}
 
 
 @router.get("/hosts/{host}", dependencies=_HARDWARE, **returns(HostDetails))

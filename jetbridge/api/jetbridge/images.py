@@ -13,7 +13,8 @@ from jetbridge.api.fields import Body
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
-from jetbridge.errors import Conflict
+from jetbridge.errors import Conflict, Invalid
+from jetbridge.formats.qcow2 import is_truncated
 from jetbridge.image import prepared
 from jetbridge.image.access import require_change
 from jetbridge.image.firmware import firmware_of
@@ -68,13 +69,18 @@ def publish_prepared(services: ServicesOf, image_id: str, body: PreparedImage, c
 
 @router.post("/images/{image_id}/detect-firmware", dependencies=[needs("modify_image")], **returns(DetectedFirmware))
 def detect_firmware(services: ServicesOf, image_id: str, context: ContextOf) -> DetectedFirmware:
-    """Set hw_firmware_type for an image that boots only with UEFI. A value that is already set stays."""
+    """Set hw_firmware_type for an image that boots only with UEFI. A value that is already set stays.
+
+    An incomplete qcow2 file is refused.
+    """
     if services.glance is not None:
         raise Conflict(f"Images are in Glance. Set {PROPERTY} there.")
     image = services.images.get(image_id)
     require_change(context, image)
     if image.status is not ImageStatus.ACTIVE:
         raise Conflict(f"Image {image_id} is {image.status}. Upload its data first.")
+    if image.disk_format == "qcow2" and is_truncated(services.images.path(image_id)):
+        raise Invalid("The qcow2 file is incomplete: it ends before its data does. Download it again.")
     firmware = firmware_of(services.images.path(image_id), image.disk_format or "raw")
     if firmware == "uefi":
         services.images.update(image_id, _with_uefi, project=context.project_scope)

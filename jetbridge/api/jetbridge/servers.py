@@ -145,6 +145,7 @@ def show(services: ServicesOf, key: str, context: ContextOf, names: NamesOf) -> 
     server = find_server(services, context, key)
     with services.database.read() as conn:
         firmware = server_firmware(conn, server)
+        key_pair = rows.keypair(conn, server.uuid)
         unfinished = operations.unfinished(conn, instance_uuid=server.uuid) if server.task_state else ()
     (view,) = views(services, context, names, [server])
     return {
@@ -152,6 +153,7 @@ def show(services: ServicesOf, key: str, context: ContextOf, names: NamesOf) -> 
             **view,
             "firmware": firmware,
             "login_name": login_name(services, context, server),
+            "public_key": key_pair["public_key"] if key_pair else None,
             "unfinished_requests": [each.fields.request_id for each in unfinished],
         }
     }

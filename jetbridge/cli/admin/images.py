@@ -27,6 +27,8 @@ image = typer.Typer(
     no_args_is_help=True, help="Add and prepare images. `openstack image` lists, changes and deletes them."
 )
 
+_MARKUP = re.compile(rb"(\xef\xbb\xbf)?\s*<(!doctype|html|head|\?xml)", re.IGNORECASE)
+
 
 class Format(enum.StrEnum):
     QCOW2 = "qcow2"
@@ -78,6 +80,7 @@ def add(
     image_id = client.images.create(record)["id"]
     try:
         with local_image(source, checksum) as file:
+            _refuse_no_disk(file, source)
             image_format = disk_format.value if disk_format else _format_of(file, source)
             if is_truncated(file):
                 raise CliError(f"{source} is incomplete: the qcow2 file ends before its data does. Download it again")
@@ -206,6 +209,16 @@ def _refuse_taken(client: Client, name: str) -> None:
         raise CliError(f"an image named {name!r} exists already ({duplicates[0]['id']}). Give another --name")
 
 
+def _refuse_no_disk(file: Path, source: str) -> None:
+    """Refuse what a failed download leaves. With --format raw, any data would pass."""
+    with file.open("rb") as content:
+        start = content.read(512)
+    if not start:
+        raise CliError(f"{source} is empty. Download it again")
+    if _MARKUP.match(start):
+        raise CliError(f"{source} is a web page, not a disk image. Check the download's address")
+
+
 def _format_of(file: Path, source: str) -> str:
     from jetbridge.image.formats import detect, packing
 
@@ -214,8 +227,7 @@ def _format_of(file: Path, source: str) -> str:
         if advice := packing(file):
             raise CliError(f"{source} {advice}")
         raise CliError(
-            f"{source} is not a qcow2 or ISO image, and has no boot sector. It may be a web page."
-            " If it is a raw disk, add --format raw"
+            f"{source} is not a qcow2 or ISO image, and has no boot sector. If it is a raw disk, add --format raw"
         )
     if found not in tuple(Format):
         raise CliError(f"{source} is a {found} image. Convert it with `qemu-img convert -O qcow2 IN OUT`, and add that")

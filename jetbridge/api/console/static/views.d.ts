@@ -30,6 +30,7 @@ type Results = {
   "GET /jetbridge/v1/console/servers/{}/revision": ServerRevision;
   "GET /jetbridge/v1/console/session": SessionView;
   "GET /jetbridge/v1/console/timeline": TimelineView;
+  "GET /jetbridge/v1/console/usage": UsagePage;
   "POST /jetbridge/v1/console/user-data-check": UserDataCheck;
   "GET /jetbridge/v1/deadlines": DeadlineList;
   "GET /jetbridge/v1/default-key-pair": DefaultKeyPair;
@@ -1168,6 +1169,7 @@ type ImageChoice = {
   builtin: boolean;
   iso: boolean;
   hidden: boolean;
+  owner: ImageOwner | null;
 };
 
 type ImageChoices = {
@@ -1177,6 +1179,11 @@ type ImageChoices = {
 type ImageName = {
   id: string;
   name: string | null;
+};
+
+type ImageOwner = {
+  user: string;
+  is_own: boolean;
 };
 
 type ImagePublication = {
@@ -2040,6 +2047,7 @@ type ServerDetail = {
   project: string;
   firmware: string | null;
   login_name: string | null;
+  public_key: string | null;
   unfinished_requests: string[];
 };
 
@@ -2349,13 +2357,14 @@ type TimelineCard = {
   host: string | null;
   address: string | null;
   state: "free" | "used" | "blocked" | "cleaning" | "faulty" | "offline";
+  is_reserved: boolean;
   past: TimelineTurn[];
   holder: TimelineTurn | null;
 };
 
 type TimelineModel = {
   name: string;
-  unit: "GPU" | "vGPU";
+  unit: "GPU" | "vGPU" | "device";
   total: number;
   in_use: number;
   reserved: number;
@@ -2391,10 +2400,12 @@ type TimelineRequest = {
   start: string | null;
   end: string | null;
   in_reservation: boolean;
+  is_preemptible: boolean;
 };
 
 type TimelineReservation = {
   party: TimelineParty | null;
+  flavor: string | null;
   count: number;
   in_use: number;
   start: string;
@@ -2409,6 +2420,7 @@ type TimelineTurn = {
   end: string | null;
   in_reservation: boolean;
   is_stranded: boolean;
+  is_preemptible: boolean;
 };
 
 type TimelineView = {
@@ -2482,6 +2494,12 @@ type UnusedReservation = {
   user: string;
   user_id: string;
   device_hours: number;
+};
+
+type UsagePage = {
+  report: UsageReport;
+  csv: string;
+  daily: UsageRow[];
 };
 
 type UsageReport = {

@@ -1,6 +1,6 @@
 // Lists and adds the user's SSH keys.
 
-import { COMPUTE, get, OURS, send, session } from "../lib/api.js";
+import { COMPUTE, can, get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { quoted } from "../lib/format.js";
 import { download } from "../lib/transfer.js";
@@ -23,10 +23,23 @@ export async function loadKeys() {
 /** @param {Key[]} keys */
 export const defaultKey = (keys) => keys.find((each) => each.is_default)?.name;
 
+/** Leaves out the comment. @param {string} line */
+const material = (line) => (line.startsWith("-----") ? line.trim() : line.trim().split(/\s+/)[1]);
+
+/** Returns those of the pairs that have the server's key. A name proves nothing: it can be used again. @param {Server} server @param {Key[]} keys */
+export async function pairsOf({ id, key_name }, keys) {
+  if (!key_name || !can("jetbridge:servers:show")) return [];
+  const { public_key } = (await get(url(OURS, "servers", id))).server;
+  return keys.filter((key) => public_key && material(key.public_key) === material(public_key));
+}
+
 const defaultName = () => session.user.replace(/[^\w-]/g, "-");
 
+/** It also names the downloaded file, which must not be mistaken for an earlier one. */
+const newName = () => `${defaultName()}-${randomText(4)}`;
+
 /** Has the API generate a key pair, downloads its private key, and returns its name. */
-export async function createKey(name = `${defaultName()}-${randomText(4)}`) {
+export async function createKey(name = newName()) {
   const { keypair } = await send("POST", KEYS, { keypair: { name } }, GENERATES);
   download(`${name}.key`, new Blob([keypair.private_key]));
   toast(`Downloaded ${name}.key. A server's page shows how to use it.`);
@@ -48,8 +61,13 @@ export function addKey(added) {
   file.addEventListener("change", async () => {
     text.value = (await file.files?.[0]?.slice(0, 16384).text()) ?? "";
   });
+  const nameInput = h("input", { name: "name", required: true, value: defaultName() });
+  // This changes the field only until the user has typed in it.
+  source.addEventListener("change", () => {
+    nameInput.defaultValue = source.value === "new" ? newName() : defaultName();
+  });
   const fields = [
-    field("Key name", h("input", { name: "name", required: true, value: defaultName() })),
+    field("Key name", nameInput),
     field("Source", source),
     shownFor(source, "paste", [
       field("Public key", text, "The line in a file such as ~/.ssh/id_ed25519.pub."),

@@ -11,8 +11,8 @@ export const FLOATING_IPS = `${NETWORK}/floatingips`;
 /**
  * @typedef {{id: string, direction: string, ethertype: string, protocol: string | null, port_range_min: number | null,
  *   port_range_max: number | null, remote_ip_prefix: string | null, remote_group_id: string | null, description: string}} Rule
- * @typedef {Named & {description: string, security_group_rules: Rule[]}} Group
- * @typedef {{id: string, floating_ip_address: string, fixed_ip_address: string | null, port_id: string | null,
+ * @typedef {Named & {project_id: string, description: string, security_group_rules: Rule[]}} Group
+ * @typedef {{id: string, project_id: string, floating_ip_address: string, fixed_ip_address: string | null, port_id: string | null,
  *   port_details: {device_id: string} | null}} FloatingIp
  * @typedef {{id: string, device_id: string, fixed_ips: {ip_address: string}[], security_groups: string[],
  *   "binding:vif_details": {port_filter: boolean}}} Port
@@ -22,7 +22,7 @@ export const FLOATING_IPS = `${NETWORK}/floatingips`;
 export const loadGroups = async (project_id = session.project_id) =>
   (await get(`${NETWORK}/security-groups`, { project_id })).security_groups;
 
-/** @returns {Promise<FloatingIp[]>} */
+/** With "", an admin gets those of all projects. @returns {Promise<FloatingIp[]>} */
 export const loadFloatingIps = async (project_id = session.project_id) =>
   (await get(FLOATING_IPS, { project_id })).floatingips;
 

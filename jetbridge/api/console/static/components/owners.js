@@ -1,4 +1,4 @@
-// Whose a server is, in lists and before a change.
+// Whose something is, in lists, in menus and before a change.
 
 import { CONSOLE, can, get } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
@@ -30,10 +30,29 @@ export async function ownerWarnings(ids) {
   return Object.values(owners).map(ownerWarning);
 }
 
-/** The options of a menu of servers, which name the owners of other people's. @param {Named[]} servers */
+/** @typedef {{id: string, label: string, owner?: {user: string, is_own: boolean} | null}} Owned */
+
+/**
+ * Returns a menu's pairs of value and label: first the user's own, then those without an owner, then other people's
+ * with their names. An ID tells equal labels apart.
+ * @param {Owned[]} items
+ */
+export function ownFirst(items) {
+  const rank = (/** @type {Owned} */ { owner }) => (owner ? (owner.is_own ? 0 : 2) : 1);
+  const choices = items
+    .toSorted((a, b) => rank(a) - rank(b))
+    .map(({ id, label, owner }) => [id, owner?.is_own === false ? `${label} of ${owner.user}` : label]);
+  const byLabel = Map.groupBy(choices, ([, label]) => label);
+  return choices.map(([id, label]) => [
+    id,
+    byLabel.get(label)?.length === 1 ? label : `${label}, ID ${id.slice(0, 8)}`,
+  ]);
+}
+
+/** @param {Named[]} servers */
 export async function serverChoices(servers) {
   const owners = await loadOwners(servers.map(({ id }) => id));
-  return servers.map(({ id, name }) => [id, owners[id]?.is_own === false ? `${name} of ${owners[id].user}` : name]);
+  return ownFirst(servers.map(({ id, name }) => ({ id, label: name, owner: owners[id] })));
 }
 
 /** @type {[string, HTMLElement][]} */

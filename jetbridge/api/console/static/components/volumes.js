@@ -4,7 +4,7 @@ import { COMPUTE, can, get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { words } from "../lib/format.js";
 import { changeButton } from "./forms.js";
-import { ownerWarnings } from "./owners.js";
+import { ownerWarnings, ownFirst } from "./owners.js";
 import { badge, notice } from "./ui.js";
 
 export const BLOCK_STORAGE = "/volume/v3";
@@ -50,6 +50,15 @@ export const volumeBadge = (item) =>
 
 /** @param {Volume} volume */
 export const volumeLabel = ({ name, id, size }) => `${name || id} (${size} GiB)`;
+
+/** @typedef {Volume & {owner?: VolumeView}} FreeVolume */
+
+/** @param {Volume[]} volumes @param {Record<string, VolumeView>} owners @returns {FreeVolume[]} */
+export const freeVolumes = (volumes, owners) =>
+  volumes.filter((each) => each.status === "available").map((each) => ({ ...each, owner: owners[each.id] }));
+
+/** @param {FreeVolume[]} volumes */
+export const volumeChoices = (volumes) => ownFirst(volumes.map((each) => ({ ...each, label: volumeLabel(each) })));
 
 /** @param {string} server @param {string} volumeId */
 export const attach = (server, volumeId) =>

@@ -1,8 +1,9 @@
 // The launch form's volumes, CD and dataset shares.
 
-import { byId, checkbox, field, options } from "../components/forms.js";
+import { checkbox, field, options } from "../components/forms.js";
+import { imageChoices } from "../components/images.js";
 import { hint, mono } from "../components/ui.js";
-import { loadVolumes, volumeLabel } from "../components/volumes.js";
+import { freeVolumes, loadVolumeOwners, loadVolumes, volumeChoices } from "../components/volumes.js";
 import { can, get, OURS, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 
@@ -11,13 +12,15 @@ export const [VOLUME, SHARE] = ["volume:", "share:"];
 
 /** @returns {Promise<{volumes: Volume[], shares: ShareView[]}>} */
 export const loadStorage = async () => ({
-  volumes: (await loadVolumes()).filter((each) => each.status === "available"),
+  volumes: freeVolumes(await loadVolumes(), await loadVolumeOwners()),
   shares: can("jetbridge:shares:list") ? (await get(`${OURS}/shares`)).shares : [],
 });
 
 /** @param {Volume[]} volumes */
-export const bootVolumes = (volumes) =>
-  volumes.filter((each) => each.bootable === "true").map((each) => [VOLUME + each.id, `Volume ${volumeLabel(each)}`]);
+export function bootVolumes(volumes) {
+  const bootable = volumes.filter((each) => each.bootable === "true");
+  return volumeChoices(bootable).map(([id, label]) => [VOLUME + id, `Volume ${label}`]);
+}
 
 /** @param {Awaited<ReturnType<typeof loadStorage>>} storage @param {ImageChoice[]} images */
 export function storageFields({ volumes, shares }, images) {
@@ -35,7 +38,7 @@ export function storageFields({ volumes, shares }, images) {
     group("Dataset shares", shares.map(shareBox)),
     group(
       "Attach volumes",
-      volumes.map((each) => checkbox(VOLUME + each.id, volumeLabel(each))),
+      volumeChoices(volumes).map(([id, label]) => checkbox(VOLUME + id, label)),
     ),
     session.embedded.volumes &&
       field(
@@ -46,7 +49,7 @@ export function storageFields({ volumes, shares }, images) {
     isos.length > 0 &&
       field(
         "Further CD (optional)",
-        h("select", { name: "cd" }, options([["", "None"], ...byId(isos)])),
+        h("select", { name: "cd" }, options([["", "None"], ...imageChoices(isos)])),
         "Such as the drivers for an installer.",
       ),
   ];

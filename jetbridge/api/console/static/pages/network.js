@@ -1,6 +1,6 @@
-// The project's security groups and floating IPs.
+// A project's security groups and floating IPs. An admin sees all floating IPs, and chooses whose groups to see.
 
-import { byId, changeButton, deleteButton, field, number, select, shownFor } from "../components/forms.js";
+import { byId, changeButton, deleteButton, field, number, options, select, shownFor } from "../components/forms.js";
 import { live } from "../components/live.js";
 import {
   associate,
@@ -13,10 +13,11 @@ import {
   loadPorts,
   NETWORK,
 } from "../components/network.js";
-import { ofOwner, serverChoices } from "../components/owners.js";
+import { loadOwners, ownFirst } from "../components/owners.js";
 import { actions, card, empty, heading, hint, link, mono, table } from "../components/ui.js";
-import { COMPUTE, can, get, send, session, url } from "../lib/api.js";
+import { can, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
+import { withQuery } from "../lib/route.js";
 import { hostAccess } from "./network-hosts.js";
 
 /** @typedef {import("../components/network.js").Group} Group */
@@ -25,11 +26,33 @@ import { hostAccess } from "./network-hosts.js";
 
 const [GROUPS, RULES] = [`${NETWORK}/security-groups`, `${NETWORK}/security-group-rules`];
 
-/** @returns {Promise<[Group[], FloatingIp[], Named[], {servers: Named[]}]>} */
-const load = () => Promise.all([loadGroups(), loadFloatingIps(), loadPools(), get(`${COMPUTE}/servers`)]);
+const seesAllProjects = () => can("os_compute_api:servers:detail:get_all_tenants");
+
+/** @param {string} id */
+const projectName = (id) => session.projects[id] ?? id;
+
+/** @param {string} project */
+async function load(project) {
+  const [groups, floatingIps, pools] = await Promise.all([
+    loadGroups(project),
+    loadFloatingIps(seesAllProjects() ? "" : project),
+    loadPools(),
+  ]);
+  const owners = await loadOwners(floatingIps.flatMap(({ port_details }) => port_details?.device_id || []));
+  return { project, groups, floatingIps, pools, owners };
+}
+
+/** @param {string} chosen */
+function projectMenu(chosen) {
+  const ids = new Set([session.project_id, chosen, ...Object.keys(session.projects)]);
+  const choices = [...ids].map((id) => [id, `Project ${projectName(id)}`]);
+  const menu = h("select", { "aria-label": "Whose security groups" }, options(choices, chosen));
+  menu.addEventListener("change", () => location.assign(withQuery({ project: menu.value })));
+  return menu;
+}
 
 /** @param {Visit} visit */
-export default function networkPage({ signal }) {
+export default function networkPage({ query, signal }) {
   const title = heading("Network", { text: "Who can reach the project's servers on the network default." });
   if (!session.embedded.routed)
     return [
@@ -39,27 +62,29 @@ export default function networkPage({ signal }) {
         empty("No network enforces them", "An admin sets one up with ", mono("jetbridge network adopt"), "."),
       ),
     ];
-  return [title, live(signal, load, render), hostAccess(signal)];
+  const project = (seesAllProjects() && query.get("project")) || session.project_id;
+  return [title, live(signal, () => load(project), render), hostAccess(signal)];
 }
 
 /** @param {Awaited<ReturnType<typeof load>>} data */
-function render([groups, floatingIps, pools, { servers }]) {
+function render(data) {
+  const { project, groups } = data;
   const create = changeButton(
     "Create security group",
-    "",
+    project === session.project_id ? "" : `project ${projectName(project)}`,
     () => [
       field("Group name", h("input", { name: "name", required: true, maxlength: 255, autocomplete: "off" })),
       descriptionField(),
     ],
-    (security_group) => send("POST", GROUPS, { security_group }),
+    (values) => send("POST", GROUPS, { security_group: { ...values, project_id: project } }),
     "Create",
   );
   return [
-    floatingCard(floatingIps, pools, servers),
+    floatingCard(data),
     card(
       "Security groups",
       hint("A server accepts only what a rule of its groups allows, and the replies to its own connections."),
-      can("create_security_group") && create,
+      h("div", "row", seesAllProjects() && projectMenu(project), can("create_security_group") && create),
     ),
     groups.map((group) => groupCard(group, groups)),
   ];
@@ -70,7 +95,8 @@ const descriptionField = () =>
 
 /** @param {Group} group @param {Group[]} groups */
 function groupCard(group, groups) {
-  const name = group.name || group.id;
+  const whose = group.project_id === session.project_id ? "" : ` of project ${projectName(group.project_id)}`;
+  const name = (group.name || group.id) + whose;
   // The network has no IPv6, so those rules have no effect.
   const rules = group.security_group_rules.filter((rule) => rule.ethertype === "IPv4");
   /** @param {Rule} rule */
@@ -101,7 +127,7 @@ function groupCard(group, groups) {
           () => ruleFields(groups),
           (values) => addRule(group, values),
         ),
-      name !== "default" &&
+      group.name !== "default" &&
         can("delete_security_group") &&
         deleteButton(name, "Other groups lose the rules that name this one.", url(GROUPS, group.id)),
     ),
@@ -168,35 +194,37 @@ const addRule = (group, { direction, protocol, first, last, remote, prefix, desc
     },
   });
 
-/** @param {FloatingIp[]} floatingIps @param {Named[]} pools @param {Named[]} servers */
-function floatingCard(floatingIps, pools, servers) {
+/** Offers the ports of the address's project that have no floating IP. @param {FloatingIp} floating @param {FloatingIp[]} all */
+async function serverField({ project_id }, all) {
+  const free = (await loadPorts({ project_id })).filter(
+    (port) => isFiltered(port) && port.device_id && !all.some((each) => each.port_id === port.id),
+  );
+  if (!free.length) throw new Error("No server of its project on the network default lacks a floating IP.");
+  const owners = await loadOwners(free.map((port) => port.device_id));
+  const ports = free.map(({ id, device_id, fixed_ips }) => ({
+    id,
+    label: `${owners[device_id]?.name ?? device_id} (${fixed_ips[0].ip_address})`,
+    owner: owners[device_id],
+  }));
+  return field("Server", select("port", ownFirst(ports)), "Its security groups decide what the LAN can reach.");
+}
+
+/** @param {Awaited<ReturnType<typeof load>>} data */
+function floatingCard({ floatingIps, pools, owners }) {
   /** @param {string} id */
-  const nameOf = (id) => servers.find((each) => each.id === id)?.name || id;
-  async function serverField() {
-    const free = (await loadPorts({ project_id: session.project_id })).filter(
-      (port) => isFiltered(port) && port.device_id && !floatingIps.some((each) => each.port_id === port.id),
-    );
-    if (!free.length) throw new Error("No server on the network default lacks a floating IP.");
-    const names = Object.fromEntries(await serverChoices(servers));
-    const choices = free.map((port) => [
-      port.id,
-      `${names[port.device_id] ?? port.device_id} (${port.fixed_ips[0].ip_address})`,
-    ]);
-    return field("Server", select("port", choices), "Its security groups decide what the LAN can reach.");
-  }
+  const serverLink = (id) => [link(owners[id]?.name || id, ["servers", id]), owners[id] && ` of ${owners[id].user}`];
   const rows = floatingIps.map((floating) => {
     const { id, floating_ip_address: address, port_details, fixed_ip_address } = floating;
     const server = port_details?.device_id;
+    const fields = () => serverField(floating, floatingIps);
     return [
-      mono(address),
-      port_details
-        ? [server && [link(nameOf(server), ["servers", server]), ofOwner(server)], hint(mono(fixed_ip_address))]
-        : "Nothing",
+      [mono(address), seesAllProjects() && hint(`Project ${projectName(floating.project_id)}`)],
+      port_details ? [server && serverLink(server), hint(mono(fixed_ip_address))] : "Nothing",
       actions(
         can("update_floatingip") &&
           (port_details
             ? disassociateButton(floating)
-            : changeButton("Connect", address, serverField, ({ port }) => associate(id, port))),
+            : changeButton("Connect", address, fields, ({ port }) => associate(id, port))),
         can("delete_floatingip") &&
           deleteButton(
             address,

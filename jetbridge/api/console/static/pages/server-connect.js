@@ -1,7 +1,7 @@
 // How to reach a running guest. Each command works as pasted.
 
 import { clientSteps, loadClient, step } from "../components/client.js";
-import { keyFile, loadKeys } from "../components/keys.js";
+import { keyFile, loadKeys, pairsOf } from "../components/keys.js";
 import { watched } from "../components/live.js";
 import { admitsSsh, loadGroups, loadPorts } from "../components/network.js";
 import { keptPassword } from "../components/passwords.js";
@@ -82,9 +82,9 @@ async function safeName({ id, name, tenant_id }) {
 }
 
 /** @param {Server} server */
-async function ownKey({ key_name, user_id }) {
-  if (!key_name || user_id !== session.user_id) return undefined;
-  return (await loadKeys()).find(({ name }) => name === key_name);
+async function ownKey(server) {
+  const pairs = server.key_name ? await pairsOf(server, await loadKeys()) : [];
+  return pairs.find(({ name }) => name === server.key_name) ?? pairs.at(0);
 }
 
 /** An external Neutron's rules are not known. @param {Server} server */
@@ -97,11 +97,11 @@ async function isSshOpen({ id, tenant_id }) {
 /** @param {Server} server @param {boolean} isOwnKey */
 function keyNotice({ key_name, status, user_id }, isOwnKey) {
   const remedy = "with New SSH key, under More actions.";
-  if (status !== "ACTIVE") return undefined;
+  if (status !== "ACTIVE" || isOwnKey) return undefined;
   if (!key_name) return notice("warn", "This server has no SSH key", `Add one ${remedy}`);
   const wasPasted = /^key-[0-9a-f]{8}$/.test(key_name); // such a key has no key pair
   if (user_id === session.user_id)
-    return !isOwnKey && !wasPasted && hint(`Its key is not one of your key pairs. You can add one ${remedy}`);
+    return !wasPasted && hint(`Its key is not one of your key pairs. You can add one ${remedy}`);
   return hint(`To log in, ask its owner, or add your key ${remedy}`);
 }
 

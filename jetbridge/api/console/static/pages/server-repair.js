@@ -1,11 +1,10 @@
 // The fields and notices for rescuing a server, and for giving it a new login.
 
-import { byId, field, select, shownFor } from "../components/forms.js";
-import { loadImages } from "../components/images.js";
-import { createKey, defaultKey, loadKeys } from "../components/keys.js";
+import { field, select, shownFor } from "../components/forms.js";
+import { imageChoices, loadImages } from "../components/images.js";
+import { createKey, defaultKey, loadKeys, pairsOf } from "../components/keys.js";
 import { keptPassword, suggestedPassword } from "../components/passwords.js";
 import { hint, mono, notice } from "../components/ui.js";
-import { session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 
 /** No key pair can have these names. */
@@ -35,7 +34,7 @@ function keyFields(keys, first = [], selected = undefined) {
 export async function newKeyFields(server) {
   const keys = await loadKeys();
   const usual = defaultKey(keys);
-  const selected = usual && usual !== server.key_name ? usual : NEW_KEY;
+  const selected = usual && !defaultKey(await pairsOf(server, keys)) ? usual : NEW_KEY;
   return keyFields(keys, [[NEW_KEY, "Create a key pair for me"]], selected);
 }
 
@@ -49,9 +48,9 @@ export const rescueOf = (server) => `${server.id}.rescue`;
 /** The defaults give a way in: a password for the console, and a key if the server or the user has one. @param {Server} server */
 export async function rescueFields(server) {
   const [images, keys] = await Promise.all([loadImages(), loadKeys()]);
-  const hasOwnKey = server.user_id === session.user_id && defaultKey(keys) === server.key_name;
+  const hasOwnKey = defaultKey(await pairsOf(server, keys));
   return [
-    field("Image or ISO", select("rescue_image_ref", [["", "The server's own image"], ...byId(images)])),
+    field("Image or ISO", select("rescue_image_ref", [["", "The server's own image"], ...imageChoices(images)])),
     keyFields(keys, [["", server.key_name ? "The server's key" : "None"]], hasOwnKey ? "" : defaultKey(keys)),
     field("Password (optional)", suggestedPassword("adminPass"), "For logging in to the rescue system's console."),
   ];

@@ -1,17 +1,19 @@
 // A server's volumes, dataset shares and CDs.
 
-import { byId, changeButton, field, select } from "../components/forms.js";
-import { loadImages } from "../components/images.js";
+import { changeButton, field, select } from "../components/forms.js";
+import { imageChoices, loadImages } from "../components/images.js";
 import { watched } from "../components/live.js";
 import { actions, badge, card, hint, link, mono, table, toast } from "../components/ui.js";
 import {
   ATTACH,
   attach,
   detachButton,
+  freeVolumes,
   isChanging,
   loadVolumeOwners,
   loadVolumes,
   volumeBadge,
+  volumeChoices,
   volumeLabel,
 } from "../components/volumes.js";
 import { COMPUTE, can, get, OURS, send, session, url } from "../lib/api.js";
@@ -41,15 +43,8 @@ export function volumesCard(server, signal) {
         actions(detachButton(server.id, volumeId, volume?.name || volumeId)),
       ];
     });
-    const free = volumes.filter((each) => each.status === "available");
-    const fields = () =>
-      field(
-        "Volume",
-        select(
-          "volume",
-          free.map((each) => [each.id, volumeLabel(each) + whose(each.id)]),
-        ),
-      );
+    const free = freeVolumes(volumes, owners);
+    const fields = () => field("Volume", select("volume", volumeChoices(free)));
     return (
       (rows.length > 0 || session.embedded.volumes) &&
       card(
@@ -134,7 +129,7 @@ export function cdsCard(server, signal) {
   /** @param {Awaited<ReturnType<typeof load>>} data */
   function render([{ cds, last_change }, images]) {
     const isos = images.filter((each) => each.iso && !cds.some(({ image }) => image === each.id));
-    const fields = () => field("ISO image", select("image", byId(isos)));
+    const fields = () => field("ISO image", select("image", imageChoices(isos)));
     const add = mayChange && isos.length > 0 && changeButton("Insert CD", "", fields, insert, "Insert");
     const body = [
       cds.length ? table(["Drive", "CD", ""], cds.map(row)) : hint("None is inserted."),

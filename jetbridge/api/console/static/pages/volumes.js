@@ -1,7 +1,7 @@
 // The volumes and their snapshots: the project's, or for an admin those of all projects.
 
-import { byId, changeButton, dialog, field, number, select } from "../components/forms.js";
-import { loadImages } from "../components/images.js";
+import { changeButton, dialog, field, number, select } from "../components/forms.js";
+import { imageChoices, loadImages } from "../components/images.js";
 import { live, messageOf, refreshAll } from "../components/live.js";
 import { ofOwner, ownerName, serverChoices } from "../components/owners.js";
 import { actions, button, card, empty, heading, hint, link, mono, table, toast } from "../components/ui.js";
@@ -102,7 +102,7 @@ const nameField = (label, value = "") =>
 
 async function create() {
   try {
-    const content = select("image", [["", "Empty"], ...byId(await loadImages())]);
+    const content = select("image", [["", "Empty"], ...imageChoices(await loadImages())]);
     const fields = [
       nameField("Volume name"),
       field("Size (GiB)", number("size", 10)),

@@ -1,0 +1,83 @@
+"""Menus name whose each choice is, with one's own first, and a server's key is known by its content."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.console.conftest import PASSWORD, USERS, cloud_with_users
+from tests.console.steps import boot_as, button, check_layout, more_options, sign_in, submit, visit
+from tests.system import routed
+from tests.system.volumes import Volume
+
+
+@pytest.fixture(scope="module")
+def cloud(tmp_path_factory):
+    users = {**USERS, "ann": "vision:member"}
+    with cloud_with_users(tmp_path_factory.mktemp("owners"), routed.two_hosts(), users) as cloud:
+        routed.adopt(cloud)
+        cloud.flavor("small", {}, id="small")
+        yield cloud
+
+
+def add_image(cloud, name):
+    url, record = f"{cloud.url}/image/v2/images", {"name": name, "disk_format": "raw", "container_format": "bare"}
+    image = cloud.client.post(url, json=record).json()["id"]
+    headers = {"Content-Type": "application/octet-stream"}
+    cloud.client.put(f"{url}/{image}/file", content=bytes(4096), headers=headers).raise_for_status()
+
+
+def test_volumes_servers_and_images_of_one_name_are_told_apart(page, cloud):
+    servers, volumes = {}, {}
+    for user in ("member", "ann"):  # the lists begin with the newest
+        servers[user] = boot_as(cloud, user, f"train-{user}", "small")
+        cloud.client.auth = (user, PASSWORD)
+        volumes[user] = Volume.create(cloud, name="data").id
+        add_image(cloud, "mine")
+    twins = [Volume.create(cloud, name="twin").id for _ in range(2)]
+    labels = ["data (1 GiB)", *(f"twin (1 GiB) of ann, ID {twin[:8]}" for twin in twins[::-1]), "data (1 GiB) of ann"]
+
+    sign_in(page, cloud, "member", "launch")
+    more_options(page)
+    boxes = page.get_by_role("group", name="Attach volumes").locator("label")
+    expect(boxes.first).to_have_text(labels[0])
+    assert sorted(boxes.all_inner_texts()) == sorted(labels)
+    check_layout(page, "launch-owners")
+
+    visit(page, cloud, f"servers/{servers['member']}")
+    button(page, "Attach volume").click()
+    expect(page.get_by_role("dialog").get_by_role("combobox")).to_have_value(volumes["member"])
+    button(page, "Cancel").click()
+
+    visit(page, cloud, "volumes")
+    button(page, "Attach: data").first.click()
+    expect(page.get_by_role("dialog").locator("option")).to_have_text(["train-member", "train-ann of ann"])
+    button(page, "Cancel").click()
+    button(page, "Create volume").click()
+    images = page.get_by_label("Content").locator("option")
+    expect(images.nth(1)).to_have_text("mine")
+    expect(images.last).to_have_text("mine of ann")
+
+
+def test_a_key_pair_that_is_created_again_is_not_the_servers_key(page, cloud):
+    def create_key():
+        visit(page, cloud, "account")
+        button(page, "Add SSH key").click()
+        page.get_by_label("Source").select_option("Create a key pair")
+        expect(page.get_by_label("Key name")).not_to_have_value("outsider")  # its file would have an earlier one's name
+        with page.expect_download():
+            submit(page, "Add key", {"Key name": "laptop"})
+
+    sign_in(page, cloud, "outsider")
+    create_key()
+    server = boot_as(cloud, "outsider", "vm", "small", key_name="laptop", networks="auto")
+    visit(page, cloud, f"servers/{server}")
+    connect = page.locator(".card", has=page.get_by_role("heading", name="Connect"))
+    expect(connect).to_contain_text("~/Downloads/laptop.key")
+
+    cloud.client.delete("/os-keypairs/laptop", auth=("outsider", PASSWORD)).raise_for_status()
+    create_key()
+    visit(page, cloud, f"servers/{server}")
+    expect(connect).to_contain_text("Its key is not one of your key pairs")
+    expect(connect).not_to_contain_text("laptop.key")
+    button(page, "More actions").click()
+    button(page, "New SSH key").click()
+    expect(page.get_by_role("dialog").locator("option:checked")).to_have_text("laptop")
