@@ -166,8 +166,7 @@ class SharedGpuUse:
             model.current.append(turn)
             if (turn.host, turn.address) not in model.cards:  # as with an external Cyborg
                 model.cards.clear()
-        for name in other_models(conn) & models.keys():
-            models[name].is_gpu = False
+        _mark_other_devices(conn, models)
         self._add_past(conn, gpus, models, now)
 
         waiting, booked = queue.listing(conn), reservations.current(conn, now)
@@ -218,6 +217,11 @@ def _installed(
         if not model.has_vgpus and model.states.total() <= MAX_CARDS:
             model.cards = _cards(name, map(read_host, nodes[name]), model.states.total())
     return models
+
+
+def _mark_other_devices(conn: Connection, models: Mapping[str, ModelUse]) -> None:
+    for name in other_models(conn) & models.keys():
+        models[name].is_gpu = False
 
 
 def _cards(model: str, hosts: Iterable[HostInventory], devices: int) -> dict[tuple[str, str], FleetDeviceState]:
