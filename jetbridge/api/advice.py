@@ -151,13 +151,11 @@ def with_advice(
         stored, spec = verdicts.of_server(conn, server.uuid), request_specs.get(conn, server.uuid)
     last_attempt = [each.group for each in stored if each.attempt == stored[-1].attempt]
     rules = [group.reason.rule for group in last_attempt if group.reason]
-    if any(each.passed for each in last_attempt):
+    if not rules or any(each.passed for each in last_attempt):
         return fault
     with services.database.read() as conn:
         rivals = competitors.find(conn, context, spec, rules)
-    if not _is_contested(rivals, rules):
-        return fault
-    remedies = _try(services, context, spec, (), rivals)
+    remedies = _try(services, context, spec, (), rivals) if _is_contested(rivals, rules) else _UNTRIED
     again = f"delete this server and create it with `--hint {WAIT_HINT}={{duration}}`"
     how_to_wait = None if server.launched_at else again
     text = advice(services, context, spec, rules, remedies, user_name, how_to_wait).text
