@@ -53,7 +53,7 @@ class AcceleratorSpec:
     @property
     def text(self) -> str:
         """The line as quoted in messages."""
-        return f"{OPTION} line {self.selector.position} {self.selector.text}"
+        return f"{OPTION} {self.selector.text}"
 
     @property
     def problem(self) -> Problem | None:
@@ -71,7 +71,7 @@ def parse_accelerator_specs(values: Sequence[str], facts: HostFacts) -> tuple[Ac
     try:
         selectors = parse_device_specs(values, facts, report_in_placement=True)
     except JetbridgeError as error:
-        raise InvalidConfiguration(error.message.replace("[pci]device_spec", OPTION)) from None
+        raise InvalidConfiguration(error.cause.replace("[pci]device_spec", OPTION), fix=error.fix) from None
     return tuple(_spec(selector) for selector in selectors)
 
 
@@ -88,14 +88,13 @@ def _instead_of(unknown_key: str, value: str | None) -> str:
 def _spec(selector: DeviceSpec) -> AcceleratorSpec:
     tags = selector.tags
 
-    def invalid_tag(key: str, fix: str) -> InvalidConfiguration:
-        return InvalidConfiguration(
-            f"Invalid {OPTION} config: line {selector.position} {selector.text}: {key}={tags.get(key)!r}: {fix}"
-        )
+    def invalid_tag(key: str, fix: str, why: str = "") -> InvalidConfiguration:
+        cause = f"Invalid {OPTION} config: {selector.text}: {key}={tags.get(key)!r}"
+        return InvalidConfiguration(f"{cause}: {why}" if why else cause, fix=fix)
 
     for key in tags:
         if key not in _KEYS:
-            raise invalid_tag(key, f"there is no such key: {_instead_of(key, tags[key])}")
+            raise invalid_tag(key, _instead_of(key, tags[key]), "there is no such key")
     device_type = (tags.get("type") or "").upper()
     if device_type not in CLASS_OF_TYPE:
         raise invalid_tag("type", f"write one of {', '.join(CLASS_OF_TYPE)}")
@@ -105,7 +104,8 @@ def _spec(selector: DeviceSpec) -> AcceleratorSpec:
     if (mdev_type is None) != (count is None):
         raise invalid_tag(
             "mdev_count",
-            "mdev_type and mdev_count belong together: set both the type and the number of mdevs per function",
+            "set both the type and the number of mdevs per function",
+            "mdev_type and mdev_count belong together",
         )
     if count is not None and not (count.isascii() and count.isdecimal() and 1 <= int(count[:5]) <= _MAX_MDEVS):
         raise invalid_tag("mdev_count", f"write a whole number from 1 to {_MAX_MDEVS}")
@@ -118,13 +118,15 @@ def _spec(selector: DeviceSpec) -> AcceleratorSpec:
     for trait in sorted(traits):
         if not is_trait(trait):
             raise invalid_tag(
-                "traits", f"{trait} is not a trait: write standard ones or CUSTOM_ ones, separated by commas"
+                "traits",
+                "write standard ones or CUSTOM_ ones, separated by commas",
+                f"{trait} is not a trait",
             )
     if mdev_type is not None and selector.rom_file is not None:
-        raise invalid_tag("mdev_type", "a mediated device has no ROM: remove this key or rom_file")
+        raise invalid_tag("mdev_type", "remove this key or rom_file", "a mediated device has no ROM")
     physical_network = tags.get("physical_network") or None
     if mdev_type is not None and physical_network is not None:
-        raise invalid_tag("physical_network", "a mediated device is not a NIC: remove this key or mdev_type")
+        raise invalid_tag("physical_network", "remove this key or mdev_type", "a mediated device is not a NIC")
     return AcceleratorSpec(
         selector,
         device_type,

@@ -19,8 +19,8 @@ def check_one_owner(host: str, mechanisms: Sequence[Claims]) -> None:
         for address, line in sorted(claims.items()):
             if address in owners:
                 raise InvalidConfiguration(
-                    f"Function {address} of host {host} is exposed to guests twice: by {owners[address]}, and by {line}. Take it out of"
-                    " one of the two, for example by an address that is more exact"
+                    f"Function {address} of host {host} is exposed to guests twice: by {owners[address]}, and by {line}",
+                    fix="take it out of one of the two, for example by an address that is more exact",
                 )
         owners.update(claims)
 
@@ -28,7 +28,7 @@ def check_one_owner(host: str, mechanisms: Sequence[Claims]) -> None:
 def pci_claims(specs: Sequence[DeviceSpec], reports: Sequence[Report]) -> Claims:
     """Return the ``[pci]device_spec`` line that exposes each function, by address."""
     return {
-        str(report["address"]): f"[pci]device_spec line {spec.position} {spec.text}"
+        str(report["address"]): f"[pci]device_spec {spec.text}"
         for report in reports
         if (spec := next((each for each in specs if each.gives(report)), None)) is not None
     }

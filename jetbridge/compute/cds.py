@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+import logging
 import re
 
 from jetbridge.compute import guest_warnings, space
-from jetbridge.compute.host import AgentHost
+from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.errors import BuildAborted, Forbidden, Invalid, NotFound
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.guest_warning import GuestWarning
-from jetbridge.sentences.prose import closed
 from jetbridge.virt.guest.cds import GuestCds, files_in, media_of
 from jetbridge.virt.storage import CD_FILE, OWN_ISO
+
+logger = logging.getLogger(__name__)
 
 _EMPTY = "cd-empty"
 
@@ -49,15 +51,22 @@ def provide(host: AgentHost, context: RequestContext, claim: Claim) -> None:
         except (NotFound, Forbidden, Invalid) as error:
             if claim.server.launched_at is None:
                 raise BuildAborted(server=claim.server.uuid, reason=error.message) from error
-            text = f"The CD drive for image {image_id} stays empty: {closed(error.message)} Eject or change the CD."
-            warnings.append(GuestWarning(_EMPTY, text))
+            logger.warning("Could not copy a CD: %s", error, extra=log_fields(context, claim.server.uuid))
+            warnings.append(_empty_drive(image_id))
     guest_warnings.record(host, context, claim, _EMPTY, warnings)
+
+
+def _empty_drive(image_id: str) -> GuestWarning:
+    text = (
+        f"The CD drive for image {image_id} stays empty, because the image is gone or unusable. Eject or change the CD."
+    )
+    return GuestWarning(_EMPTY, text)
 
 
 def end_warnings(host: AgentHost, context: RequestContext, claim: Claim) -> None:
     """End the warnings about the CDs that are no longer in a drive."""
     before, inserted = guest_warnings.stored(host, claim, _EMPTY), claim.spec.cds.inserted
-    lasting = [each for each in before if any(image_id in each.message for image_id in inserted)]
+    lasting = [warning for warning in map(_empty_drive, inserted) if warning in before]
     guest_warnings.record(host, context, claim, _EMPTY, lasting)
 
 

@@ -153,11 +153,12 @@ def read_nvlink_options(settings: DeviceOptions) -> tuple[tuple[Partition, ...],
     groups, modules = parse_groups(settings.pci_nvlink_group), parse_module_ids(settings.pci_nvlink_module_ids)
     if settings.pci_fabric_manager_command is None and modules:
         raise InvalidConfiguration(
-            reason="[pci]nvlink_module_ids needs [pci]fabric_manager_command. Set both or neither"
+            reason="[pci]nvlink_module_ids needs [pci]fabric_manager_command", fix="set both or neither"
         )
     if settings.pci_fabric_manager_command is not None and any(group.switches for group in groups):
         raise InvalidConfiguration(
             reason='[pci]nvlink_group passes "switches" to guests, but [pci]fabric_manager_command needs them outside'
-            " of guests. Remove one of the two"
+            " of guests",
+            fix="remove one of the two",
         )
     return groups, modules

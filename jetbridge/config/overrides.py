@@ -32,26 +32,26 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
         section = section_name(group)
         if section in options.SECTIONS_WITHOUT_OPTIONS_YET:
             raise InvalidConfiguration(
-                reason=f"{origin}: config: section {group!r} is not supported by this version of Jetbridge; remove it"
+                reason=f"{origin}: config: section {group!r} is not supported by this version of Jetbridge",
+                fix="remove it",
             )
         only_host_options = isinstance(values, Mapping) and options.PER_HOST_OPTIONS.issuperset(
             (section, name) for name in values
         )
         if section in options.CONFIG_FILE_ONLY_SECTIONS and not only_host_options:
             raise InvalidConfiguration(
-                reason=(
-                    f"{origin}: config: section {group!r} is not for fleet files; write it into a jetbridge.conf, and"
-                    " give --config-file"
-                )
+                reason=f"{origin}: config: section {group!r} is not for fleet files",
+                fix="write it into a jetbridge.conf, and give --config-file",
             )
         family_and_suffix = family_of(section)
         if section not in options.groups() and family_and_suffix is None:
             near = options.nearest(section, options.groups())
             fix = f"did you mean {near}?" if near else f"use one of {', '.join(options.groups())}"
-            raise InvalidConfiguration(reason=f"{origin}: config: section {group!r} is not known; {fix}")
+            raise InvalidConfiguration(reason=f"{origin}: config: section {group!r} is not known", fix=fix)
         if not isinstance(values, Mapping):
             raise InvalidConfiguration(
-                reason=f"{origin}: config: {group} = {values!r}: write the section's options as a mapping, option: value"
+                reason=f"{origin}: config: {group} = {values!r}",
+                fix="write the section's options as a mapping, option: value",
             )
         for name, value in values.items():
             if family_and_suffix is not None:
@@ -66,7 +66,7 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
             changes[setting.field] = converted(setting, _texts(setting, value, origin), origin)
             origins[setting.group, setting.name] = origin
     for _, cause, fix in share_errors(changes.get("shares", {})):
-        raise InvalidConfiguration(reason=f"{origin}: config: {cause}; {fix}")
+        raise InvalidConfiguration(reason=f"{origin}: config: {cause}", fix=fix)
     for name, cause, fix in list(withdrawn_shares(changes.get("shares", {}))):
         logger.error("%s: config: %s; %s", origin, cause, fix)
         del changes["shares"][name]
@@ -80,7 +80,7 @@ def _named_setting(family: Family, section: str, name: str, origin: str) -> Sett
     names = [setting.name for setting in family.settings]
     near = options.nearest(name, names)
     fix = f"did you mean [{section}]{near}?" if near else f"use one of {', '.join(names)}"
-    raise InvalidConfiguration(reason=f"{origin}: config: [{section}]{name} is not known; {fix}")
+    raise InvalidConfiguration(reason=f"{origin}: config: [{section}]{name} is not known", fix=fix)
 
 
 def _setting(group: str, name: str, origin: str) -> Setting:
@@ -88,7 +88,7 @@ def _setting(group: str, name: str, origin: str) -> Setting:
     if setting is not None:
         return setting
     if affects_placement(group, name):
-        raise InvalidConfiguration(reason=f"{origin}: config: [{group}]{name} is not supported; remove it")
+        raise InvalidConfiguration(reason=f"{origin}: config: [{group}]{name} is not supported", fix="remove it")
     near = options.nearest_option(group, name)
     known = ", ".join(setting.name for setting in options.SETTINGS if setting.group == group)
     fix = f"did you mean {near}?" if near else f"use one of {known}"
@@ -109,7 +109,7 @@ def _texts(setting: Setting, value: object, origin: str) -> list[str]:
 def _json_text(setting: Setting, item: object, origin: str) -> str:
     if not isinstance(item, Mapping):
         raise InvalidConfiguration(
-            reason=f"{origin}: {setting.label}: {item!r} is not an object; write {setting.expects}"
+            reason=f"{origin}: {setting.label}: {item!r} is not an object", fix=f"write {setting.expects}"
         )
     return json_text(item)
 
@@ -121,4 +121,4 @@ def _text(setting: Setting, value: object, origin: str) -> str:
         return "true" if value else "false"
     if isinstance(value, str | int | float):
         return str(value)
-    raise InvalidConfiguration(reason=f"{origin}: {setting.label} = {value!r}: write {setting.expects}")
+    raise InvalidConfiguration(reason=f"{origin}: {setting.label} = {value!r}", fix=f"write {setting.expects}")

@@ -155,7 +155,7 @@ def converted(setting: Setting, texts: Sequence[str], origin: str) -> Any:
     try:
         return parse_value(setting, texts)
     except ValueError as error:
-        raise InvalidConfiguration(reason=f"{origin}: {error}; write {setting.expects}") from error
+        raise InvalidConfiguration(reason=f"{origin}: {error}", fix=f"write {setting.expects}") from error
 
 
 def parse_value(setting: Setting, texts: Sequence[str]) -> Any:

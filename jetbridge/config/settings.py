@@ -24,6 +24,7 @@ from jetbridge.config.volume_options import VolumeOptions
 from jetbridge.errors import JetbridgeError
 from jetbridge.mdev.config import TypeOptions
 from jetbridge.numa.networks import PhysnetOptions
+from jetbridge.sentences.prose import closed
 
 
 @dataclass(frozen=True)
@@ -67,6 +68,4 @@ def naming_origin(settings: Settings, group: str, name: str) -> Iterator[None]:
         origin = settings.origins.get((group, name))
         if origin is None:
             raise
-        raise type(error)(
-            f"{error.message.rstrip('.')}{'' if error.message.endswith('?') else '.'} [{group}]{name} is set in {origin}"
-        ) from error
+        raise error.reworded(f"{closed(error.cause)} [{group}]{name} is set in {origin}") from error

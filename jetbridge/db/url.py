@@ -47,13 +47,14 @@ def parse(text: str) -> URL:
     if "@" in (url.host or "") or "/" in (url.database or ""):
         raise DatabaseUnusable(
             url=without_password(text),
-            reason="the password seems to contain a URL delimiter; write / as %2F and @ as %40 in user and password",
+            reason="the password seems to contain a URL delimiter",
+            fix="write / as %2F and @ as %40 in user and password",
         )
     if not url.database:
         raise DatabaseUnusable(url=shown(url), reason=f"it names no database; {EXAMPLES}")
     if "plugin" in url.query:  # DevStack adds plugin=dbcounter
         raise DatabaseUnusable(
-            url=shown(url), reason="SQLAlchemy plug-ins are not supported; remove plugin= from the URL"
+            url=shown(url), reason="SQLAlchemy plug-ins are not supported", fix="remove plugin= from the URL"
         )
     if kind == "mariadb":
         # The tables are utf8mb4. A connection with a smaller character set would mangle names.
@@ -88,7 +89,8 @@ def _checked_file(url: URL) -> URL:
     if url.database in (None, "", ":memory:"):
         raise DatabaseUnusable(
             url=str(url),
-            reason="an SQLite database needs a file, since several connections share it; write sqlite:////path",
+            reason="an SQLite database needs a file, since several connections share it",
+            fix="write sqlite:////path",
         )
     return url
 

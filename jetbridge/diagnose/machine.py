@@ -13,7 +13,7 @@ from typing import Any
 from jetbridge.accelerator.device_spec import AcceleratorSpec, first_match, parse_accelerator_specs
 from jetbridge.config.ini import Entry
 from jetbridge.config.settings import Settings
-from jetbridge.errors import JetbridgeError, PciDeviceRemoteManagedNotPresent
+from jetbridge.errors import InvalidConfiguration, JetbridgeError, PciDeviceRemoteManagedNotPresent
 from jetbridge.findings import ERROR, WARNING, Finding, Severity
 from jetbridge.mdev.config import VgpuConfig, read_config
 from jetbridge.pci.address import ANY, GlobPattern
@@ -27,15 +27,12 @@ from jetbridge.pci.mistakes import address_mistakes
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.request import Alias
 from jetbridge.pci.sync import synchronise
+from jetbridge.sentences.prose import unclosed
 from jetbridge.virt.connection import HostFiles
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.nodedev import host_report
 from jetbridge.virt.usage import read_facts
 from jetbridge.virt.vgpus import VgpuFacts
-
-_FIX_SEPARATOR = re.compile(
-    r"[;:.] (?=(?:write|give|take|list|correct|did you mean|lines with|set|use|remove) )", re.IGNORECASE
-)
 
 
 @dataclass(frozen=True)
@@ -104,20 +101,15 @@ class Machine:
     def report(self, code: str, severity: Severity, location: str, cause: str, fix: str) -> None:
         self.findings.append(Finding(code, severity, location, cause, fix))
 
-    def report_message(self, code: str, severity: Severity, location: str, message: str, fix: str) -> None:
-        """Report a message of the agent's rules. ``fix`` is used if the message does not end with its own."""
-        # Those messages number the device_spec values, which would be mistaken for line numbers here.
-        message = re.sub(r" line \d+:? (?=\{)", " ", message).removeprefix("Invalid configuration: ").rstrip(".")
-        cause, *message_fix = _FIX_SEPARATOR.split(message, maxsplit=1)
-        self.report(code, severity, location, cause, message_fix[0] if message_fix else fix)
-
     @contextmanager
     def checking(self, code: str, location: str, fix: str = "correct the value") -> Iterator[None]:
-        """Turn an error of the enclosed rule into a finding."""
+        """Turn an error of the enclosed rule into a finding. ``fix`` is for an error that has none of its own."""
         try:
             yield
         except JetbridgeError as error:
-            self.report_message(code, ERROR, location, error.message, fix)
+            is_plain = type(error) is InvalidConfiguration  # its template adds nothing to a finding
+            cause = error.facts.get("reason", error.cause) if is_plain else error.cause
+            self.report(code, ERROR, location, unclosed(cause), unclosed(error.fix) or fix)
 
     @property
     def facts(self) -> SysfsFacts | _UnknownHost:

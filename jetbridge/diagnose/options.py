@@ -15,6 +15,7 @@ from jetbridge.numa.networks import check_physnets
 from jetbridge.pci.lint import shadowed_specs
 from jetbridge.placement.pci_tree import check_specs, pci_tree
 from jetbridge.reasons import counted, some
+from jetbridge.sentences.prose import unclosed
 from jetbridge.virt.capabilities import parse_cpu_sets
 from jetbridge.virt.vgpus import host_vgpus
 
@@ -32,7 +33,7 @@ def check_options(machine: Machine) -> None:
         read_nvlink_options(machine.settings)
     for warning in machine.vgpu_config.warnings:
         location = machine.locate("devices", "enabled_mdev_types")
-        machine.report_message("vgpu.unused", WARNING, location, warning, "enable the type, or remove its section")
+        machine.report("vgpu.unused", WARNING, location, warning, "enable the type and list its cards, or remove it")
     if machine.hardware:
         _check_passthrough(machine)
         _check_vgpu_cards(machine, machine.hardware)
@@ -71,7 +72,7 @@ def _check_placement(machine: Machine) -> None:
         fix = "select either a physical function or its VFs, and give the VFs of one card the same tags"
         with machine.checking("placement.conflict", location, fix):
             for warning in pci_tree(machine.name, machine.devices, machine.specs).warnings:
-                machine.report_message("placement.conflict", WARNING, location, warning, fix)
+                machine.report("placement.conflict", WARNING, location, warning, fix)
 
 
 def _check_topology(machine: Machine) -> None:
@@ -104,7 +105,7 @@ def _check_passthrough(machine: Machine) -> None:
                 code = (
                     "device.held" if problem in machine.holds.values() else f"device.{problem.code.replace('_', '-')}"
                 )
-                machine.report(code, severity, f"{machine.name} {address}", problem.cause.rstrip("."), problem.fix)
+                machine.report(code, severity, f"{machine.name} {address}", unclosed(problem.cause), problem.fix)
 
 
 def _check_vgpu_cards(machine: Machine, hardware: Hardware) -> None:
@@ -151,7 +152,7 @@ def _check_vgpu_supply(machine: Machine, host: HostVgpus) -> set[str]:
             code, severity = (
                 ("vgpu.mixed-size", WARNING) if problem.code == MIXED_SIZE else ("vgpu.no-instances", ERROR)
             )
-            machine.report(code, severity, location, problem.cause.rstrip("."), problem.fix)
+            machine.report(code, severity, location, unclosed(problem.cause), problem.fix)
         if not problems and sum(name.startswith("nvidia-") for name in types) > 1:
             cause = f"the card is configured for the types {some(types)}"
             machine.report("vgpu.mixed-size", INFO, location, cause, mixed_size_advice(address))

@@ -116,8 +116,8 @@ def _address(name: str, written: str, facts: HostFacts) -> str:
     if facts.is_virtual_parent(written):
         return written
     raise InvalidLibvirtMdevConfig(
-        reason=f"[mdev_{name}]device_addresses has the incorrect address {written!r}: write a PCI address such as 0000:3b:00.0, or"
-        " the name of a virtual parent that exists, such as mtty_mtty"
+        reason=f"[mdev_{name}]device_addresses has the incorrect address {written!r}",
+        fix="write a PCI address such as 0000:3b:00.0, or the name of a virtual parent that exists, such as mtty_mtty",
     )
 
 
@@ -130,5 +130,6 @@ def _check_classes(types: Mapping[str, VgpuType], by_address: Mapping[str, str],
         if other != name:
             raise InvalidLibvirtMdevConfig(
                 reason=f"functions of card {card} are listed for the types {other} and {name}, both of resource class"
-                f" {resource_class}, and a request could not tell them apart: give one of them an mdev_class of its own"
+                f" {resource_class}, and a request could not tell them apart",
+                fix="give one of them an mdev_class of its own",
             )

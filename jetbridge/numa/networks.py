@@ -23,8 +23,8 @@ def check_physnets(physnets: Iterable[str], sections: Mapping[str, PhysnetOption
     for name in physnets:
         if name not in sections or not sections[name].numa_nodes:
             raise InvalidConfiguration(
-                reason=f"[neutron]physnets has {name!r}, and [neutron_physnet_{name}]numa_nodes is not set: list the NUMA nodes "
-                f"that have its NICs, such as 0,1, or take {name} out of physnets"
+                reason=f"[neutron]physnets has {name!r}, and [neutron_physnet_{name}]numa_nodes is not set",
+                fix=f"list the NUMA nodes that have its NICs, such as 0,1, or take {name} out of physnets",
             )
 
 

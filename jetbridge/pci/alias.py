@@ -62,15 +62,15 @@ def _parse_one(value: str) -> Alias:
     try:
         fields = read_json(value)
     except (ValueError, RecursionError) as error:
-        raise PciInvalidAlias(reason=f"{value!r} is not JSON: {error}; write {EXAMPLE}") from None
+        raise PciInvalidAlias(reason=f"{value!r} is not JSON: {error}", fix=f"write {EXAMPLE}") from None
     if not isinstance(fields, dict):
-        raise PciInvalidAlias(reason=f"expected an object, got {value!r}: write one alias per option value")
+        raise PciInvalidAlias(reason=f"expected an object, got {value!r}", fix="write one alias per option value")
     if "name" not in fields:
-        raise PciInvalidAlias(reason=f"name is missing in {value!r}; write {EXAMPLE}")
+        raise PciInvalidAlias(reason=f"name is missing in {value!r}", fix=f"write {EXAMPLE}")
     for field, content in fields.items():
         check = _CHECKS.get(field)
         if check is None:
-            raise PciInvalidAlias(reason=_unknown_field(field, content, value))
+            raise _unknown_field(field, content, value)
         expected = check(content)
         if expected:
             raise PciInvalidAlias(reason=f"{field} {json.dumps(content)} in {value!r}: expected {expected}")
@@ -97,14 +97,14 @@ def _properties(fields: Mapping[str, str]) -> Properties:
 def _merged(known: Alias, new: Alias) -> Alias:
     if known.numa_policy != new.numa_policy:
         raise PciInvalidAlias(
-            reason=f"alias {new.name}: policy mismatch: {known.numa_policy} and {new.numa_policy}; "
-            "lines with one name need the same numa_policy"
+            reason=f"alias {new.name}: policy mismatch: {known.numa_policy} and {new.numa_policy}",
+            fix="lines with one name need the same numa_policy",
         )
     types = known.properties[0].get("dev_type"), new.properties[0].get("dev_type")
     if types[0] != types[1]:
         raise PciInvalidAlias(
-            reason=f"alias {new.name}: device type mismatch: {types[0] or 'none'} and {types[1] or 'none'}; "
-            "lines with one name need the same device_type"
+            reason=f"alias {new.name}: device type mismatch: {types[0] or 'none'} and {types[1] or 'none'}",
+            fix="lines with one name need the same device_type",
         )
     return Alias(name=known.name, numa_policy=known.numa_policy, properties=known.properties + new.properties)
 
@@ -115,7 +115,8 @@ def _check_table(table: AliasTable, written: Mapping[str, str], pci_in_placement
         if several:
             raise PciInvalidAlias(
                 reason=f"{','.join(several)}: several lines for one name can't be used with "
-                "[filter_scheduler]pci_in_placement; give the devices one resource_class in [pci]device_spec instead"
+                "[filter_scheduler]pci_in_placement",
+                fix="give the devices one resource_class in [pci]device_spec instead",
             )
     incomplete = sorted(
         name
@@ -125,7 +126,7 @@ def _check_table(table: AliasTable, written: Mapping[str, str], pci_in_placement
     if incomplete:
         wanted = "vendor_id and product_id, or resource_class" if pci_in_placement else "vendor_id and product_id"
         lines = " and ".join(repr(written[name]) for name in incomplete)
-        raise PciInvalidAlias(reason=f"{','.join(incomplete)}: needs {wanted}, in {lines}; write {EXAMPLE}")
+        raise PciInvalidAlias(reason=f"{','.join(incomplete)}: needs {wanted}, in {lines}", fix=f"write {EXAMPLE}")
 
 
 def _identifies_device(properties: Properties, pci_in_placement: bool) -> bool:
@@ -133,11 +134,11 @@ def _identifies_device(properties: Properties, pci_in_placement: bool) -> bool:
     return ids or (pci_in_placement and "resource_class" in properties)
 
 
-def _unknown_field(field: str, content: object, value: str) -> str:
+def _unknown_field(field: str, content: object, value: str) -> PciInvalidAlias:
     meant = meant_key(field, content)
     near = meant if meant in _CHECKS else nearest(field, list(_CHECKS))
     advice = f"did you mean {near}?" if near else f"known fields are {', '.join(_CHECKS)}"
-    return f"unknown field {field} in {value!r}: {advice}"
+    return PciInvalidAlias(reason=f"unknown field {field} in {value!r}", fix=advice)
 
 
 def _text(content: Any) -> str | None:

@@ -20,7 +20,9 @@ from jetbridge.pci.address import ANY, FIELDS, MAX_ID, AddressPattern, GlobPatte
 from jetbridge.pci.device import DeviceType
 from jetbridge.pci.keys import BOOLEAN_TAGS, PROVIDER_TAGS, ROM_FILE, SELECTORS
 from jetbridge.pci.parsing import bool_word, lenient_bool, read_json, strict_bool
+from jetbridge.sentences.prose import unclosed
 
+_ADDRESS_FIX = "write domain:bus:slot.function such as 0000:3b:00.0, where a field may be *"
 EXAMPLE = '{"vendor_id": "10de", "product_id": "1eb8"}'
 
 _MAX_PATH = 1024
@@ -144,14 +146,16 @@ def _lines(value: str) -> list[dict[str, Any]]:
     try:
         parsed = read_json(value)
     except (ValueError, RecursionError) as error:
-        raise PciConfigInvalidSpec(reason=f"{value!r} is not JSON: {error}; write {EXAMPLE}") from None
+        raise PciConfigInvalidSpec(reason=f"{value!r} is not JSON: {error}", fix=f"write {EXAMPLE}") from None
     lines = [parsed] if isinstance(parsed, dict) else parsed
     if not isinstance(lines, list):
-        raise PciConfigInvalidSpec(reason=f"expected an object or a list of objects, got {value!r}; write {EXAMPLE}")
+        raise PciConfigInvalidSpec(
+            reason=f"expected an object or a list of objects, got {value!r}", fix=f"write {EXAMPLE}"
+        )
     for line in lines:
         if not isinstance(line, dict):
             raise PciConfigInvalidSpec(
-                reason=f"expected an object, got {json.dumps(line)} in {value!r}; write {EXAMPLE}"
+                reason=f"expected an object, got {json.dumps(line)} in {value!r}", fix=f"write {EXAMPLE}"
             )
     return lines
 
@@ -162,9 +166,8 @@ def _parse_line_with_context(
     try:
         return _parse_line(line, position, facts, report_in_placement)
     except JetbridgeError as error:
-        fix = "; write domain:bus:slot.function such as 0000:3b:00.0, where a field may be *"
-        message = error.message.rstrip(".") + (fix if isinstance(error, PciDeviceWrongAddressFormat) else "")
-        raise type(error)(f"{message}, in line {position}: {json.dumps(line)}") from None
+        fix = _ADDRESS_FIX if isinstance(error, PciDeviceWrongAddressFormat) else None
+        raise error.reworded(f"{unclosed(error.cause)}, in {json.dumps(line)}", fix) from None
 
 
 def _parse_line(line: dict[str, Any], position: int, facts: HostFacts, report_in_placement: bool) -> DeviceSpec:
@@ -200,7 +203,8 @@ def _parse_line(line: dict[str, Any], position: int, facts: HostFacts, report_in
 def _parse_id(name: str, value: object) -> str:
     if not isinstance(value, str):
         raise PciConfigInvalidSpec(
-            reason=f'property {name} ({json.dumps(value)}) is not text: write it in quotes, for example "{name}": "10de"'
+            reason=f"property {name} ({json.dumps(value)}) is not text",
+            fix=f'write it in quotes, for example "{name}": "10de"',
         )
     stripped = value.strip()
     return ANY if stripped == ANY else f"{parse_hex(name, stripped, MAX_ID):04x}"
@@ -210,8 +214,8 @@ def _parse_rom_file(path: object) -> str | None:
     if path is None or (isinstance(path, str) and path[:1] == "/" and path.isprintable() and len(path) <= _MAX_PATH):
         return path
     raise PciConfigInvalidSpec(
-        reason=f"property {ROM_FILE} ({json.dumps(path)[:80]}) is not an absolute path of at most {_MAX_PATH} characters:"
-        f' write "{ROM_FILE}": "/usr/share/vgabios/card.rom"'
+        reason=f"property {ROM_FILE} ({json.dumps(path)[:80]}) is not an absolute path of at most {_MAX_PATH} characters",
+        fix=f'write "{ROM_FILE}": "/usr/share/vgabios/card.rom"',
     )
 
 

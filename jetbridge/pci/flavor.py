@@ -104,4 +104,4 @@ def _defined(name: str, aliases: AliasTable) -> Alias:
         hint = f"Did you mean {near}?"
     else:
         hint = f"Defined in [pci]alias: {', '.join(sorted(aliases))}."
-    raise PciRequestAliasNotDefined(alias=name, hint=hint)
+    raise PciRequestAliasNotDefined(f"PCI alias {name} is not defined", fix=hint, alias=name, hint=hint)

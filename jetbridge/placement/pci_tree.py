@@ -64,9 +64,9 @@ def check_specs(specs: Iterable[DeviceSpec]) -> None:
     for spec in specs:
         if spec.devname is not None:
             raise PlacementPciException(
-                error=f"[pci]device_spec line {spec.position} {spec.text} uses devname, which can't be reported to Placement:"
-                " write the device's address instead, or leave [pci]report_in_placement off if the host has never"
-                " reported"
+                error=f"[pci]device_spec {spec.text} uses devname, which can't be reported to Placement",
+                fix="write the device's address instead, or leave [pci]report_in_placement off if the host has never"
+                " reported",
             )
 
 
@@ -146,7 +146,8 @@ def _provider_address(device: PciDevice) -> str:
     if device.parent_addr is None:
         raise PlacementPciException(
             error=f"device {device.address} is of type {device.dev_type}, but the host doesn't report its physical function: without it"
-            " the device has no provider; take it out of [pci]device_spec"
+            " the device has no provider",
+            fix="take it out of [pci]device_spec",
         )
     return device.parent_addr
 
@@ -169,9 +170,9 @@ def _add(draft: _Draft, device: PciDevice, spec: DeviceSpec) -> None:
         _check_sibling(draft, device, resource_class, traits)
     if device.dev_type in VIRTUAL and "one_time_use" in spec.tags:
         raise PlacementPciException(
-            error=f"[pci]device_spec line {spec.position} {spec.text} has one_time_use, which only devices of type type-PCI and type-PF can"
-            f" have, and it matches {device.address} ({device.dev_type}) of provider {draft.name}: take one_time_use"
-            " out of the line"
+            error=f"[pci]device_spec {spec.text} has one_time_use, which only devices of type type-PCI and type-PF can"
+            f" have, and it matches {device.address} ({device.dev_type}) of provider {draft.name}",
+            fix="take one_time_use out of the line",
         )
     draft.resource_class, draft.traits = resource_class, traits
     draft.devices.append(device)

@@ -67,13 +67,13 @@ def parse_cpu_sets(
     shared = parse_cpu_set(shared_set, "[compute]cpu_shared_set")
     if dedicated and shared and (both := dedicated & shared):
         raise InvalidConfiguration(
-            reason=f"[compute]cpu_dedicated_set and cpu_shared_set both have CPU {min(both)}; take it out of one"
+            reason=f"[compute]cpu_dedicated_set and cpu_shared_set both have CPU {min(both)}", fix="take it out of one"
         )
     return dedicated, shared
 
 
 def _bad_set(option: str, text: str, reason: str) -> InvalidConfiguration:
-    return InvalidConfiguration(reason=f"{option}={text}: {reason}; write a CPU list such as 0-3,^2,8")
+    return InvalidConfiguration(reason=f"{option}={text}: {reason}", fix="write a CPU list such as 0-3,^2,8")
 
 
 def host_resources(capabilities_xml: str, dedicated_set: str | None, shared_set: str | None) -> HostResources:

@@ -18,9 +18,9 @@
 - {name: capability, values: ['{"name": "n", "capability_type": "usb"}'], expected_text: [capability_type, usb, one of pci$]}
 - {name: class number, values: ['{"name": "n", "resource_class": 5}'], expected_text: [resource_class, expected text$]}
 - {name: traits list, values: ['{"name": "n", "traits": ["a"]}'], expected_text: [traits, expected text$]}
-- {name: unknown field, values: ['{"name": "n", "foo": "x"}'], expected_text: [unknown field foo, "known fields are name, vendor_id"]}
-- {name: another name for the product id, values: ['{"name": "n", "device_id": "20b5"}'], expected_text: [unknown field device_id, "did you mean product_id?"]}
-- {name: misspelt field, values: ['{"name": "n", "vendorid": "10de"}'], expected_text: [unknown field vendorid, "did you mean vendor_id?"]}
+- {name: unknown field, values: ['{"name": "n", "foo": "x"}'], expected_text: [unknown field foo, "Known fields are name, vendor_id"]}
+- {name: another name for the product id, values: ['{"name": "n", "device_id": "20b5"}'], expected_text: [unknown field device_id, "Did you mean product_id?"]}
+- {name: misspelt field, values: ['{"name": "n", "vendorid": "10de"}'], expected_text: [unknown field vendorid, "Did you mean vendor_id?"]}
 - name: policies differ
   values: ['{"name": "n", "vendor_id": "10de", "product_id": "1eb8"}', '{"name": " n ", "vendor_id": "10de", "product_id": "1eb9", "numa_policy": "required"}']
   expected_text: [alias n, policy mismatch, legacy and required]

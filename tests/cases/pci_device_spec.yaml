@@ -1,17 +1,17 @@
 # [pci]device_spec values that are refused. `expected_text` are words of the error.
-- {name: not JSON, value: "{vendor", error: PciConfigInvalidSpec, expected_text: ["'{vendor'", not JSON, 'write {"vendor_id": "10de"']}
+- {name: not JSON, value: "{vendor", error: PciConfigInvalidSpec, expected_text: ["'{vendor'", not JSON, 'Write {"vendor_id": "10de"']}
 - {name: lone surrogate, value: '{"vendor_id": "10de", "physical_network": "\ud800"}', error: PciConfigInvalidSpec, expected_text: [not JSON, surrogates not allowed]}
 - {name: number, value: "5", error: PciConfigInvalidSpec, expected_text: [object or a list of objects, "'5'"]}
 - {name: text, value: '"x"', error: PciConfigInvalidSpec, expected_text: [object or a list of objects]}
 - {name: "null", value: "null", error: PciConfigInvalidSpec, expected_text: [object or a list of objects, "'null'"]}
 - {name: list of text, value: '["x"]', error: PciConfigInvalidSpec, expected_text: [expected an object, '"x"']}
-- {name: vendor not hex, value: '{"vendor_id": "10deh"}', error: PciConfigInvalidSpec, expected_text: ["property vendor_id (", "'10deh'", hexadecimal, up to FFFF, 'in line 1: {"vendor_id": "10deh"}']}
+- {name: vendor not hex, value: '{"vendor_id": "10deh"}', error: PciConfigInvalidSpec, expected_text: ["property vendor_id (", "'10deh'", hexadecimal, up to FFFF, 'in {"vendor_id": "10deh"}']}
 - {name: vendor empty, value: '{"vendor_id": ""}', error: PciConfigInvalidSpec, expected_text: ["property vendor_id (", hexadecimal]}
 - {name: product too large, value: '{"product_id": "126b9"}', error: PciConfigInvalidSpec, expected_text: ["property product_id (", "'126b9'", maximum FFFF]}
 - {name: vendor number, value: '{"vendor_id": 4318}', error: PciConfigInvalidSpec, expected_text: ["property vendor_id (", "4318", quotes]}
 - {name: product null, value: '{"product_id": null}', error: PciConfigInvalidSpec, expected_text: ["property product_id (", "null"]}
 - {name: expression number, value: '{"address": {"bus": 3}}', error: PciDeviceWrongAddressFormat, expected_text: [bus]}
-- {name: address number, value: '{"address": 5}', error: PciDeviceWrongAddressFormat, expected_text: ["5", "such as 0000:3b:00.0", 'in line 1: {"address": 5}']}
+- {name: address number, value: '{"address": 5}', error: PciDeviceWrongAddressFormat, expected_text: ["5", "such as 0000:3b:00.0", 'in {"address": 5}']}
 - {name: address true, value: '{"address": true}', error: PciDeviceWrongAddressFormat, expected_text: ["true"]}
 - {name: address list, value: '{"address": ["3b"]}', error: PciDeviceWrongAddressFormat, expected_text: ["3b"]}
 - {name: devname and address, value: '{"devname": "ens1", "address": "3b:00.0"}', error: PciDeviceInvalidDeviceName, expected_text: [ens1, "3b:00.0"]}

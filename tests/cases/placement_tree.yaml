@@ -142,7 +142,7 @@
   devices: *siblings
   specs: ['{"one_time_use": true}']
   error: PlacementPciException
-  expected_text: [one_time_use, "n_0000:3B:00.0", type-PF, line 1]
+  expected_text: [one_time_use, "n_0000:3B:00.0", type-PF, "device_spec {"]
 - name: a VF with one_time_use false
   devices: *siblings
   specs: ['{"one_time_use": false}']
@@ -310,4 +310,4 @@
   devices: []
   specs: ['{"devname": "eth7"}']
   error: PlacementPciException
-  expected_text: [devname, eth7, line 1, address]
+  expected_text: [devname, eth7, "device_spec {", address]

@@ -182,7 +182,7 @@ def test_a_host_with_a_device_in_both_device_specs_does_not_start(tmp_path: Path
     cloud = new_cloud(tmp_path)
     cloud.write_fleet(fleet(both))
     with pytest.raises(
-        InvalidConfiguration, match=r"0000:01:00.0 .*\[pci\]device_spec line 1.*\[accelerator\]device_spec line 1"
+        InvalidConfiguration, match=r"0000:01:00.0 .*\[pci\]device_spec \{.*\[accelerator\]device_spec \{"
     ):
         cloud.start()
 

@@ -67,7 +67,7 @@ def active_image(call: Call, image_id: str, field: str) -> Image:
         fix = f"give the id of an image as {field}.{note}"
         raise Invalid(f"Image {image_id} could not be found", fix=fix) from None
     if image.status is not ImageStatus.ACTIVE:
-        raise Invalid(f"Image {image_id} is not active: its status is {image.status}. Upload its data first.")
+        raise Invalid(f"Image {image_id} is not active: its status is {image.status}", fix="upload its data first.")
     if image.disk_format not in (*DISK_FORMATS, *CONVERTED_FORMATS):
         raise Invalid(f"Image {image_id} has the unsupported disk_format {image.disk_format}. Convert it to qcow2.")
     return image
@@ -76,7 +76,9 @@ def active_image(call: Call, image_id: str, field: str) -> Image:
 def cd_image(call: Call, image_id: str, field: str) -> Image:
     image = active_image(call, image_id, field)
     if image.disk_format != "iso":
-        raise Invalid(f"Image {image_id} has the disk_format {image.disk_format}, but a CD needs iso. Choose another.")
+        raise Invalid(
+            f"Image {image_id} has the disk_format {image.disk_format}, but a CD needs iso", fix="choose another."
+        )
     return image
 
 
@@ -84,7 +86,9 @@ def sized_for(flavor: Flavor, image: Image) -> Flavor:
     """Return the server's copy of the flavor, with the image's size counted for a disk of 0. Raises ``Invalid``."""
     check_size(flavor, image)
     if not flavor.root_gb and image.disk_format in ("qcow2", *CONVERTED_FORMATS) and image.virtual_size == 0:
-        raise Invalid(f"Glance does not know the virtual size of image {image.id}. Use a flavor with a disk size.")
+        raise Invalid(
+            f"Glance does not know the virtual size of image {image.id}", fix="use a flavor with a disk size."
+        )
     return replace(flavor, image_gb=0 if flavor.root_gb else math.ceil(_size(image) / GIB))
 
 

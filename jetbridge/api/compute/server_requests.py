@@ -261,7 +261,7 @@ class CreateServer(Body):
         given = {**(self.old_hints or {}), **(self.hints or {})}
         for name, why in UNSUPPORTED_HINTS.items():
             if given.get(name):
-                raise Invalid(f"Invalid scheduler hint {name}={given[name]!r}: {why}. Leave the hint out.")
+                raise Invalid(f"Invalid scheduler hint {name}={given[name]!r}: {why}", fix="leave the hint out.")
         limits.SCHEDULER_HINTS.check(json.dumps(given).encode())  # a server's folder describes it with its hints
         return {name: (value,) if isinstance(value, str) else tuple(value) for name, value in given.items()}
 
@@ -291,7 +291,7 @@ def _check_shareable(new: NewServer, servers: int) -> None:
     networks = new.networks if isinstance(new.networks, tuple) else ()
     if any(network.port for network in networks):
         raise Invalid(
-            f"Unable to launch {servers} servers with a port ID: a port is one NIC. Give networks, or one server."
+            f"Unable to launch {servers} servers with a port ID: a port is one NIC", fix="give networks, or one server."
         )
     if any(network.fixed_ip for network in networks):
         raise Invalid(f"Unable to launch {servers} servers with one fixed_ip. Omit it, or create one server.")
@@ -303,7 +303,7 @@ def _check_networks(new: NewServer, version: Version) -> None:
     """Check ``networks``, which is absent, a word or a list."""
     if new.networks is None:
         if "networks" in new.model_fields_set:
-            raise Invalid("Invalid input for field/attribute networks. Value: None. Use auto, none or a list.")
+            raise Invalid("Invalid input for field/attribute networks. Value: None", fix="use auto, none or a list.")
         if version.minor >= NETWORKS_SINCE:
             raise Invalid(
                 "Invalid input for field/attribute server. 'networks' is a required property from 2.37: use auto, none"

@@ -34,6 +34,7 @@ from jetbridge.quota import demand, disk_growth, resources
 from jetbridge.reasons import counted
 from jetbridge.rpc.bus import Payload
 from jetbridge.sentences import Sentence
+from jetbridge.sentences.prose import unclosed
 from jetbridge.views.diagnosis import DoctorReport, HardwareReport, HostRecording, NetworkProbeView
 from jetbridge.views.dry_run import DryRunOutcome, DryRunResult, DryRunView
 from jetbridge.views.findings import FindingView
@@ -202,8 +203,8 @@ def try_schedule(
     except JetbridgeError as error:
         if error.http_status >= 500:
             raise
-        cause, _, fix = error.message.rstrip(".").partition(". ")
-        finding = Finding(_INVALID, ERROR, f"flavor {flavor.name}", cause, fix or "correct the flavor or image")
+        fix = unclosed(error.fix) or "correct the flavor or image"
+        finding = Finding(_INVALID, ERROR, f"flavor {flavor.name}", unclosed(error.cause), fix)
         return {"placeable": 0, "placements": [], "findings": [finding.to_message()]}
     payload = {
         "spec": request_specs.to_json(replace(spec, availability_zone=zone, stated_seconds=stated, hints=hints or {})),

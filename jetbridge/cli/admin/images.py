@@ -12,7 +12,7 @@ from urllib.parse import unquote, urlsplit
 
 import typer
 
-from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
+from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.firmware import Firmware
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
@@ -202,7 +202,7 @@ def _refuse_taken(client: Client, name: str) -> None:
     try:
         duplicates = client.images.named(name)
     except CliError as error:
-        if error.code == NOT_FOUND and "Glance" in error.message:
+        if error.service_code == "NotFound":  # a list that finds nothing is no error
             raise CliError("this service's images are in Glance: use `openstack image create`", USAGE) from None
         raise
     if duplicates:

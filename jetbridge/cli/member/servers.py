@@ -181,7 +181,7 @@ def explain(
     out = console()
     state = shown_state(client, result["server"], result["vm_state"])
     for line, style in explanation(result, state):
-        out.print(with_local_times(line), style=style or None, markup=False)
+        out.print(line, style=style or None, markup=False)
 
 
 def explanation(result: ServerExplanation, state: str) -> Sequence[tuple[str, str]]:
@@ -190,11 +190,12 @@ def explanation(result: ServerExplanation, state: str) -> Sequence[tuple[str, st
     lines = [(said(result["sentence"]), "bold")] if result["sentence"] else []
     lines.append((f"{result['name']} ({result['server']}): {state}{place}", "bold"))
     if result["fault"]:
-        lines.append((f"fault: {result['details'] or result['fault']}", "red"))  # the details are the whole message
+        whole_message = result["details"] or result["fault"]
+        lines.append((f"fault: {with_local_times(whole_message)}", "red"))
     if owner := result["user"]:
         lines.append((f"owner: {cell(owner)}", ""))
     lines += guest_state.explanation_lines(result)
-    lines += [(f"warning: {text}", "yellow") for text in result["warnings"]]
+    lines += [(f"warning: {with_local_times(text)}", "yellow") for text in result["warnings"]]
     attempt = None
     attempts_with_a_fit = {verdict["attempt"] for verdict in result["verdicts"] if verdict["passed"]}
     for verdict in result["verdicts"]:
@@ -234,11 +235,14 @@ def _verdict_lines(verdict: VerdictView, *, advised: bool) -> list[tuple[str, st
             candidates = "1 candidate" if verdict["before"] == 1 else f"{verdict['before']} candidates"
             candidate_counts = f" ({candidates} before this rule, {verdict['after']} after)"
         lines = [
-            (f"  {hosts} refused by {verdict['filter']}{request}: {verdict['text']}{candidate_counts}", "yellow"),
+            (
+                f"  {hosts} refused by {verdict['filter']}{request}: {with_local_times(cell(verdict['text']))}{candidate_counts}",
+                "yellow",
+            ),
             (f"    rule {verdict['rule']}", "dim"),
         ]
         if verdict["hint"] and advised:
-            lines.append((f"    hint: {verdict['hint']}", "cyan"))
+            lines.append((f"    hint: {with_local_times(verdict['hint'])}", "cyan"))
     if verdict["hosts"]:
         shown = ", ".join(verdict["hosts"][:10])
         more = f", and {count - 10} more" if count > 10 else ""

@@ -33,7 +33,7 @@ def test_a_line_may_offer_mediated_devices() -> None:
     ("line", "message"),
     [
         ({**T4}, "type=None"),
-        ({**T4, "type": "TPU"}, "type='TPU': write one of GPU, FPGA"),
+        ({**T4, "type": "TPU"}, "type='TPU'. Write one of GPU, FPGA"),
         ({**T4, "type": "GPU", "class": "PGPU"}, "class='PGPU': there is no such key"),
         ({**T4, "type": "GPU", "resource_class": "gpus"}, "resource_class='gpus'"),
         ({**T4, "type": "GPU", "mdev_type": "nvidia-55"}, "mdev_count=None"),

@@ -45,7 +45,7 @@ def test_a_function_in_both_device_specs_is_refused_at_start(bench: MakeBench) -
     options = bench_options({"address": "0000:02:00.0", "type": "GPU"}, pci=(T4,))
     with pytest.raises(InvalidConfiguration) as refused:
         bench(devices=GPUS, **options)
-    for words in ("0000:02:00.0", "[pci]device_spec line 1", "[accelerator]device_spec line 1"):
+    for words in ("0000:02:00.0", "[pci]device_spec {", "[accelerator]device_spec {"):
         assert words in refused.value.message
 
 

@@ -181,7 +181,7 @@ def test_an_invalid_device_spec_raises_and_changes_nothing(bench: MakeBench) -> 
 @pytest.mark.parametrize(("libvirt", "qemu"), [(9_999_999, 8_002_002), (10_000_000, 8_002_001)])
 def test_live_migratable_is_refused_with_old_libvirt_or_qemu(word: str, libvirt: int, qemu: int) -> None:
     lines = specs('{"vendor_id":"8086"}', json.dumps({"vendor_id": "10de", "live_migratable": word}))
-    with pytest.raises(InvalidConfiguration, match=r"line 2 .*libvirt 10\.0\.0 and QEMU 8\.2\.2") as refused:
+    with pytest.raises(InvalidConfiguration, match=r"device_spec \{.*libvirt 10\.0\.0 and QEMU 8\.2\.2") as refused:
         check_live_migratable(lines, lambda: HypervisorVersion(libvirt, qemu, "QEMU"))
     assert f"libvirt {libvirt // 1_000_000}." in str(refused.value)
     check_live_migratable(lines, lambda: HypervisorVersion(10_000_000, 8_002_002, "QEMU"))

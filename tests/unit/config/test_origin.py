@@ -19,9 +19,9 @@ def test_an_alias_without_an_id_is_reported_with_its_line_fix_and_file(tmp_path:
     with pytest.raises(PciInvalidAlias) as caught, naming_origin(settings, "pci", "alias"):
         parse_aliases(settings.pci_alias)
     assert caught.value.message == (
-        'Invalid [pci]alias config: GPU: needs vendor_id and product_id, in \'{"name": "GPU", "vendor_id": "10de"}\'; write'
-        ' {"name": "GPU", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-PCI"}'
-        f". [pci]alias is set in {path}"
+        'Invalid [pci]alias config: GPU: needs vendor_id and product_id, in \'{"name": "GPU", "vendor_id": "10de"}\'.'
+        f" [pci]alias is set in {path}."
+        ' Write {"name": "GPU", "vendor_id": "10de", "product_id": "1eb8", "device_type": "type-PCI"}'
     )
 
 

@@ -73,10 +73,10 @@ def test_passwords_of_all_urls_in_a_sentence_are_masked() -> None:
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("postgresql://u:pass@secret@h/d", "write / as %2F and @ as %40"),
+        ("postgresql://u:pass@secret@h/d", "Write / as %2F and @ as %40"),
         ("postgresql://u:secret@h", "it names no database"),
         ("mssql+pyodbc://u:secret@h/d", "mssql is not supported"),
-        ("mysql+pymysql://u:secret@h/d?charset=utf8&plugin=dbcounter", "remove plugin="),
+        ("mysql+pymysql://u:secret@h/d?charset=utf8&plugin=dbcounter", "Remove plugin="),
         ("postgresql://u:secret@h:port/d", "not a database URL"),
     ],
 )

@@ -110,7 +110,7 @@ def test_networks_survive_serialisation_and_usage_accounting() -> None:
     ("cells", "sections", "tunnel", "words"),
     [
         (CELLS, {}, (), r"\[neutron\]physnets has 'net1', and \[neutron_physnet_net1\]numa_nodes is not set"),
-        (CELLS, {"net1": PhysnetOptions()}, (), "is not set: list the NUMA nodes"),
+        (CELLS, {"net1": PhysnetOptions()}, (), "is not set. List the NUMA nodes"),
         (
             CELLS,
             {"net1": PhysnetOptions((0, 4))},

@@ -54,9 +54,10 @@ def check_live_migratable(specs: Sequence[DeviceSpec], version: Callable[[], Hyp
     installed = version()
     if installed.libvirt < LIVE_MIGRATION_LIBVIRT or installed.hypervisor < LIVE_MIGRATION_QEMU:
         raise InvalidConfiguration(
-            reason=f"device_spec line {spec.position} {spec.text} has live_migratable, which needs libvirt "
+            reason=f"device_spec {spec.text} has live_migratable, which needs libvirt "
             f"{_format_version(LIVE_MIGRATION_LIBVIRT)} and QEMU {_format_version(LIVE_MIGRATION_QEMU)}; this host has libvirt "
-            f"{_format_version(installed.libvirt)} and QEMU {_format_version(installed.hypervisor)}: take it out, or upgrade the host"
+            f"{_format_version(installed.libvirt)} and QEMU {_format_version(installed.hypervisor)}",
+            fix="take it out, or upgrade the host",
         )
 
 

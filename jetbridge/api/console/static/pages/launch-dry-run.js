@@ -57,10 +57,12 @@ export function dryRun(form, signal) {
 }
 
 /** @param {DryRunView} result */
-const fixes = ({ summary, findings }) =>
-  findings
+function fixes({ findings }) {
+  const inSummary = findings.find(({ severity }) => severity === "error");
+  return findings
     .filter(({ severity }) => severity !== "info")
-    .map(({ cause, fix }) => [!summary.includes(cause) && `${cause}. `, `Fix: ${fix}.`]);
+    .map((finding) => [finding !== inSummary && `${finding.cause}. `, `Fix: ${finding.fix}.`]);
+}
 
 /** @param {DryRunView} result */
 function fitNotice(result) {
