@@ -128,5 +128,5 @@ def test_a_user_is_changed_invited_again_and_deleted(page, cloud):
 def test_a_default_quota_is_set_and_removed(page, cloud):
     sign_in(page, cloud, "admin", "quotas")
     for entered, shown in (("2048", "2 GiB"), ("", "Unlimited")):
-        confirm(page, "Save", "Edit: ram", **{"Limit in MiB": entered})
+        confirm(page, "Save", "Edit: Memory in the defaults", **{"Limit in MiB": entered})
         expect(page.locator("tr", has_text="Memory")).to_contain_text(shown)

@@ -4,6 +4,7 @@ import httpx
 import pytest
 from playwright.sync_api import expect
 
+from jetbridge.api.compute.keypairs import generate
 from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import (
     boot_as,
@@ -21,6 +22,8 @@ from tests.console.steps import (
 from tests.system.cloud import T4_ALIAS, fleet, gpu, host, running
 from tests.system.drains import held_drain
 from tests.system.queues import gpus
+
+pytestmark = pytest.mark.ci
 
 DURATION = "Needed for (optional)"
 
@@ -266,6 +269,21 @@ def test_an_edit_sends_only_its_own_change(page, cloud):
     submit(page, "Save")
     expect(row(page, "speechreader")).to_be_visible()
     assert sent == [{"extra_specs": {"hw:pmu": "true"}}, {"roles": ["reader"]}]
+
+
+def test_a_key_that_has_replaced_the_listed_one_is_not_deleted(page, cloud):
+    def add_key():
+        body = {"keypair": {"name": "laptop", "public_key": generate()[1]}}
+        cloud.client.post("/os-keypairs", json=body).raise_for_status()
+
+    add_key()
+    sign_in(page, cloud, "admin", "account")
+    button(page, "Delete: laptop").click()
+    cloud.client.delete("/os-keypairs/laptop").raise_for_status()
+    add_key()
+    submit(page, "Delete")
+    expect(page.get_by_role("dialog")).to_contain_text("Another key has got this name in the meantime")
+    assert cloud.client.get("/os-keypairs/laptop").status_code == 200
 
 
 def test_quotas_name_their_models_and_an_edit_reaches_only_the_project_that_it_names(page, cloud):

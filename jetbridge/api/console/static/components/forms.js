@@ -4,7 +4,6 @@ import { ApiError, LostReply, send } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { remember } from "../lib/route.js";
 import { messageOf, refreshAll } from "./live.js";
-import { ownerWarnings } from "./owners.js";
 import { recheck } from "./rechecks.js";
 import { explained } from "./sentences.js";
 import { button, hint, link, notice, toast } from "./ui.js";
@@ -161,7 +160,8 @@ export async function dialog(title, body, label, submit, kind = "primary") {
     if (wish === wishes) message(title, notPossible(error));
     return;
   }
-  if (wish !== wishes) return;
+  const isOpen = [...document.querySelectorAll("dialog")].some((open) => open.ariaLabel === title);
+  if (wish !== wishes || isOpen) return;
   const closed = new AbortController();
   const close = () => element.close();
   const more = { kind, title, cancel: button("Cancel", close) };
@@ -237,12 +237,12 @@ export function directButton(label, subject, run) {
   return Object.assign(button(label, click, "small"), { ariaLabel: title });
 }
 
-/** @param {string} subject @param {string} effect @param {string} path @param {string[]} servers those that it changes */
-export const deleteButton = (subject, effect, path, label = "Delete", servers = []) =>
+/** @param {string} subject @param {string} effect @param {string} path */
+export const deleteButton = (subject, effect, path, label = "Delete") =>
   changeButton(
     label,
     subject,
-    async () => [await ownerWarnings(servers), h("p", "", effect)],
+    () => h("p", "", effect),
     () => send("DELETE", path),
     label,
     "danger",

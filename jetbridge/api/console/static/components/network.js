@@ -4,6 +4,7 @@ import { get, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { changeButton, checkbox } from "./forms.js";
 import { ownerWarnings } from "./owners.js";
+import { unlessChanged } from "./rechecks.js";
 
 export const NETWORK = "/network/v2.0";
 export const FLOATING_IPS = `${NETWORK}/floatingips`;
@@ -50,16 +51,26 @@ export const admitsSsh = (group) =>
 /** @param {string} id @param {string | null} port_id */
 export const associate = (id, port_id) => send("PUT", url(FLOATING_IPS, id), { floatingip: { port_id } });
 
+/** Begins a dialog about a floating IP, which is refused if the address leads elsewhere by then. @param {FloatingIp} floating */
+export const whereItLeads = async ({ id, port_id, port_details }) => [
+  port_details && (await ownerWarnings([port_details.device_id])),
+  unlessChanged(
+    port_id,
+    async () => (await get(url(FLOATING_IPS, id))).floatingip.port_id,
+    "The address has been connected or disconnected",
+  ),
+];
+
 /** @param {FloatingIp} floating */
-export const disassociateButton = ({ id, floating_ip_address, port_details }) =>
+export const disassociateButton = (floating) =>
   changeButton(
     "Disconnect",
-    floating_ip_address,
+    floating.floating_ip_address,
     async () => [
-      port_details && (await ownerWarnings([port_details.device_id])),
+      await whereItLeads(floating),
       h("p", "", "Connections to this address end. The project keeps the address."),
     ],
-    () => associate(id, null),
+    () => associate(floating.id, null),
   );
 
 /** One checkbox for each group, named by its id. @param {Group[]} groups @param {(group: Group) => boolean} isChosen */

@@ -2,6 +2,7 @@
 
 import { live } from "../components/live.js";
 import { jobPanel, serviceMap, serviceOf } from "../components/map.js";
+import { passwordCard } from "../components/passwords.js";
 import { loadQueue, waitingNotice } from "../components/queue.js";
 import { namedStep, replayControls } from "../components/replay.js";
 import { card, empty, heading, hint, link, mono, tag } from "../components/ui.js";
@@ -44,6 +45,7 @@ export default function journeyPage(visit) {
       }),
       failureNotice(journey),
       journey.waiting && waitingNotice(journey.waiting),
+      visit.query.has("follow") && passwordCard(journey.server),
       replay?.(journey) ??
         card(
           "Journey",

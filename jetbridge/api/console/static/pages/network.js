@@ -12,6 +12,7 @@ import {
   loadPools,
   loadPorts,
   NETWORK,
+  whereItLeads,
 } from "../components/network.js";
 import { loadOwners, ownFirst } from "../components/owners.js";
 import { actions, card, empty, heading, hint, link, mono, table } from "../components/ui.js";
@@ -216,7 +217,8 @@ function floatingCard({ floatingIps, pools, owners }) {
   const rows = floatingIps.map((floating) => {
     const { id, floating_ip_address: address, port_details, fixed_ip_address } = floating;
     const server = port_details?.device_id;
-    const fields = () => serverField(floating, floatingIps);
+    const fields = async () => [await whereItLeads(floating), await serverField(floating, floatingIps)];
+    const effect = async () => [await whereItLeads(floating), h("p", "", "Another project can then get this address.")];
     return [
       [mono(address), seesAllProjects() && hint(`Project ${projectName(floating.project_id)}`)],
       port_details ? [server && serverLink(server), hint(mono(fixed_ip_address))] : "Nothing",
@@ -226,13 +228,7 @@ function floatingCard({ floatingIps, pools, owners }) {
             ? disassociateButton(floating)
             : changeButton("Connect", address, fields, ({ port }) => associate(id, port))),
         can("delete_floatingip") &&
-          deleteButton(
-            address,
-            "Another project can then get this address.",
-            url(FLOATING_IPS, id),
-            "Release",
-            server ? [server] : [],
-          ),
+          changeButton("Release", address, effect, () => send("DELETE", url(FLOATING_IPS, id)), "Release", "danger"),
       ),
     ];
   });

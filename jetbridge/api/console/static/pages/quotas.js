@@ -121,10 +121,7 @@ function limitButton(path, shown, project) {
       ),
     ];
   }
-  const subject =
-    !project && !shown.models.length
-      ? resource
-      : `${plainName(shown)} in ${project ? `project ${project}` : "the defaults"}`;
+  const subject = `${plainName(shown)} in ${project ? `project ${project}` : "the defaults"}`;
   return editButton("Edit", subject, present, fields, async ({ limit }) => {
     const result = await send("PUT", path, { limits: { [resource]: limit ? Number(limit) : null } });
     reportWaiting(/** @type {QuotaList} */ (result));

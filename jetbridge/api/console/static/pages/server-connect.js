@@ -5,11 +5,11 @@ import { keyFile, loadKeys, pairsOf } from "../components/keys.js";
 import { watched } from "../components/live.js";
 import { admitsSsh, loadGroups, loadPorts } from "../components/network.js";
 import { keptPassword } from "../components/passwords.js";
+import { serversNamed } from "../components/servers.js";
 import { badge, card, hint, link, manualLink, mono, notice } from "../components/ui.js";
 import { can, session } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { href } from "../lib/route.js";
-import { serversNamed } from "./servers.js";
 
 /**
  * The latest disclosure of each summary. The card loads after each redraw of the page, too late for `fill` to keep it open.

@@ -38,9 +38,15 @@ export async function newKeyFields(server) {
   return keyFields(keys, [[NEW_KEY, "Create a key pair for me"]], selected);
 }
 
-/** Like `given`, but first creates the key pair if that was chosen. @param {Record<string, string>} values */
-export const withNewKey = async (values) =>
-  given(values.key_name === NEW_KEY ? { ...values, key_name: await createKey() } : values);
+/** Like `given`, but first creates the key pair if that was chosen. A further try uses the same pair. @param {Record<string, string>} values */
+export async function withNewKey(values) {
+  if (values.key_name !== NEW_KEY) return given(values);
+  const menu = document.querySelector("dialog [name=key_name]");
+  const key_name = await createKey();
+  menu?.prepend(h("option", { value: key_name, selected: true }, key_name));
+  menu?.dispatchEvent(new Event("change"));
+  return given({ ...values, key_name });
+}
 
 /** The key under which the tab keeps the rescue system's password. @param {Server} server */
 export const rescueOf = (server) => `${server.id}.rescue`;

@@ -3,6 +3,7 @@
 import { changeButton, field, select } from "../components/forms.js";
 import { imageChoices, loadImages } from "../components/images.js";
 import { watched } from "../components/live.js";
+import { unlessChanged } from "../components/rechecks.js";
 import { actions, badge, card, hint, link, mono, table, toast } from "../components/ui.js";
 import {
   ATTACH,
@@ -106,6 +107,8 @@ export function cdsCard(server, signal) {
   const mayChange = can("jetbridge:servers:cds");
   /** @returns {Promise<[CdList, Awaited<ReturnType<typeof loadImages>>]>} */
   const load = () => Promise.all([get(path), can("get_images") ? loadImages() : []]);
+  /** @param {CdDrive["drive"]} drive */
+  const imageIn = async (drive) => (await get(path)).cds.find((each) => each.drive === drive)?.image;
   /** @param {CdDrive} cd */
   const row = ({ drive, image, name }) => [
     `Drive ${drive}`,
@@ -116,7 +119,10 @@ export function cdsCard(server, signal) {
         changeButton(
           "Eject",
           name || image,
-          () => h("p", "", "The CD is ejected even if the guest is using it."),
+          () => [
+            h("p", "", "The CD is ejected even if the guest is using it."),
+            unlessChanged(image, () => imageIn(drive), `The CD in drive ${drive} has been changed`),
+          ],
           () => send("DELETE", `${path}?drive=${drive}`),
         ),
     ),

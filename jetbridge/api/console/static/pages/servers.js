@@ -21,8 +21,6 @@ import { figure } from "./server-load.js";
 import { deletedServers } from "./servers-deleted.js";
 import { nextSteps } from "./servers-steps.js";
 
-export { serversNamed } from "../components/servers.js";
-
 /** The API filters by status, which does not tell a ready guest from one that boots. */
 const STATE_FILTERS = Object.entries({
   "": "Any state",

@@ -2,9 +2,9 @@
 
 import { changeButton, dialog, field, number, select } from "../components/forms.js";
 import { imageChoices, loadImages } from "../components/images.js";
-import { live, messageOf, refreshAll } from "../components/live.js";
+import { live, refreshAll } from "../components/live.js";
 import { ofOwner, ownerName, serverChoices } from "../components/owners.js";
-import { actions, button, card, empty, heading, hint, link, mono, table, toast } from "../components/ui.js";
+import { actions, button, card, empty, heading, hint, link, mono, table } from "../components/ui.js";
 import {
   ATTACH,
   attach,
@@ -100,20 +100,18 @@ const deleteButton = (name, owned, effect, path) =>
 const nameField = (label, value = "") =>
   field(label, h("input", { name: "name", required: true, maxlength: 255, autocomplete: "off", value }));
 
-async function create() {
-  try {
+function create() {
+  async function fields() {
     const content = select("image", [["", "Empty"], ...imageChoices(await loadImages())]);
-    const fields = [
+    return [
       nameField("Volume name"),
       field("Size (GiB)", number("size", 10)),
       field("Content", content, "A server can boot from a volume that holds an image."),
     ];
-    dialog("Create a volume", fields, "Create", ({ name, size, image }) =>
-      send("POST", VOLUMES, { volume: { name, size: Number(size), imageRef: image || undefined } }).then(refreshAll),
-    );
-  } catch (error) {
-    toast(messageOf(error));
   }
+  return dialog("Create a volume", fields, "Create", ({ name, size, image }) =>
+    send("POST", VOLUMES, { volume: { name, size: Number(size), imageRef: image || undefined } }).then(refreshAll),
+  );
 }
 
 /** @param {Volume} volume @param {Named[]} servers @param {VolumeView} [owned] */
