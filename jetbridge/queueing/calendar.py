@@ -19,7 +19,7 @@ from jetbridge.queueing.decisions import Cause
 from jetbridge.queueing.entries import UNDATED, Booking, Hold
 from jetbridge.queueing.headroom import least_left
 from jetbridge.queueing.replay import Replay, latest_first
-from jetbridge.queueing.resources import Cards, Resource, cards_of, required
+from jetbridge.queueing.resources import Cards, Resource, cards_of
 from jetbridge.queueing.state import Demand, Growth, Holder, Host, Need
 
 MAX_AHEAD = 8
@@ -120,7 +120,7 @@ class Calendar:
 
     def has_room(self, demand: Demand) -> bool:
         """Return whether the running servers leave enough for the demand now. Bookings are ignored."""
-        return all(self.unheld(resource) >= amount for resource, amount in required(demand).items())
+        return all(self.unheld(resource) >= amount for resource, amount in self.cards.required(demand).items())
 
     def unheld(self, resource: Resource) -> int:
         """Return the amount that no running server holds now. Bookings are ignored."""
@@ -144,7 +144,7 @@ class Calendar:
         """Return a booking that could be delayed if ``demand`` were taken during the interval, or None."""
         for booking in self.bookings:
             if booking.start < min(end, UNDATED) and start < booking.end:
-                for resource, amount in required(booking.demand).items():
+                for resource, amount in self.cards.required(booking.demand).items():
                     if taken := self.cards.taken(demand, resource):
                         left = self.min_free(resource, max(start, booking.start), min(end, booking.end))
                         # ``left`` already excludes the booking's worst-case use, so add that back.
@@ -209,7 +209,7 @@ class Calendar:
 
     def fits_counts(self, new: Booking) -> bool:
         """Like ``fits``, without asking the scheduler."""
-        for resource, amount in required(new.demand).items():
+        for resource, amount in self.cards.required(new.demand).items():
             if self.min_free(resource, new.start, new.end) < amount:
                 return False
         return self.conflict(new.demand, new.start, new.end) is None
@@ -232,7 +232,7 @@ class Calendar:
 
     def lacks_devices(self, new: Booking) -> bool:
         """Return whether an undated booking would find its devices taken, or in places where it cannot use them."""
-        devices = required(Demand(new.demand.needs))
+        devices = self.cards.required(Demand(new.demand.needs))
         if any(self.min_free(resource, UNDATED, inf) < amount for resource, amount in devices.items()):
             return True
         replay = self._replay()
@@ -254,7 +254,7 @@ class Calendar:
         """Return the servers without an end that the booking counts on. Those that have most of its resources come first."""
 
         def held(holder: Holder) -> float:
-            wanted = required(undated.demand).items()
+            wanted = self.cards.required(undated.demand).items()
             return sum(self.cards.taken(holder.demand, resource) / amount for resource, amount in wanted)
 
         rivals = [each for each, until in self.holds if until == inf and undated.counts_on(each.demand, self.cards)]
@@ -268,7 +268,7 @@ class Calendar:
             start = max(booking.start, free_at)
             if start < min(booking.end, UNDATED) and any(
                 longer.min_free(resource, start, booking.end) < min(self.min_free(resource, start, booking.end), 0)
-                for resource in required(booking.demand)
+                for resource in self.cards.required(booking.demand)
             ):
                 bounds.append(start)
         if (refused := longer._refused()) and (broken := _first_new(refused, self._refused())):
@@ -282,7 +282,7 @@ class Calendar:
 
     def openings(self, demand: Demand, after: float, before: float) -> Iterator[float]:
         """Yield ``after`` and the later ends, if the demand is free at that moment. Only then can a booking begin."""
-        wanted = [(self._free_over_time(resource), amount) for resource, amount in required(demand).items()]
+        wanted = [(self._free_over_time(resource), amount) for resource, amount in self.cards.required(demand).items()]
         for time in sorted({after, *self.ends()}):
             if time >= before:
                 return

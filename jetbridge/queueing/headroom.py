@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 
 from jetbridge.queueing.groups import total
-from jetbridge.queueing.resources import Cards, Resource, cards_of, required
+from jetbridge.queueing.resources import Cards, Resource, cards_of
 from jetbridge.queueing.state import Demand, Host, Need
 
 MAX_OUTCOMES = 2000
@@ -28,10 +28,11 @@ def least_left(host: Host, waiting: Demand, running: Sequence[Demand], ahead: Se
 
     Each server that is ``running``, and each request that is ``ahead``, may or may not be on the host at that time.
     """
-    cards, needed = cards_of(host.pools), required(waiting)
+    cards = cards_of(host.pools)
+    needed = cards.required(waiting)
     # The resources of those ahead rule out impossible states, such as one of them running beside the holder of its GPU.
     # The needed ones come first, so that they have the same index in ``needed`` and in all ``Amounts``.
-    resources = list(dict.fromkeys(chain(needed, *map(required, ahead))))
+    resources = list(dict.fromkeys(chain(needed, *map(cards.required, ahead))))
     endings = list(_endings(cards, resources, [*running, *ahead]))
 
     # Begin with the fullest state: every server is on the host, and the waiting request has taken its share as well.

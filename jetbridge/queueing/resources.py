@@ -8,7 +8,7 @@ A pool's ``withheld`` devices have failed or are disabled, and are not counted.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 
 from jetbridge.queueing.state import Demand, Need, Pool
@@ -20,17 +20,22 @@ MAX_UNIONS = 64
 
 
 @lru_cache(maxsize=4096)
-def required(demand: Demand) -> Mapping[Resource, int]:
-    """Return what must be free for a claim to succeed. Needs that share pools must also fit together (Hall's condition)."""
-    sets = list(dict.fromkeys(need.pools for need in demand.needs))
+def _required(demand: Demand) -> Mapping[Resource, int]:
+    """Return the amounts and devices that a claim takes. Needs that share pools must also fit together (Hall's condition)."""
+    devices: dict[Resource, int] = {
+        pools: sum(need.count for need in demand.needs if need.pools <= pools) for pools in _pool_sets(demand.needs)
+    }
+    return devices | {name: amount for name, amount in demand.amounts if amount}
+
+
+def _pool_sets(needs: Sequence[Need]) -> list[frozenset[str]]:
+    """Return the pools of each need, and the unions of those that overlap."""
+    sets = list(dict.fromkeys(need.pools for need in needs))
     for pools in sets:  # the loop also visits the unions that it appends
-        for need in demand.needs:
+        for need in needs:
             if pools & need.pools and pools | need.pools not in sets and len(sets) < MAX_UNIONS:
                 sets.append(pools | need.pools)
-    found: dict[Resource, int] = {
-        pools: sum(need.count for need in demand.needs if need.pools <= pools) for pools in sets
-    }
-    return found | {name: amount for name, amount in demand.amounts if amount}
+    return sets
 
 
 def remainder(place: Demand, held: Iterable[Demand]) -> Demand:
@@ -56,10 +61,36 @@ class Cards:
     def __init__(self, pools: Iterable[Pool]) -> None:
         self.sizes: dict[str, dict[str, int]] = {}
         self.card_of: dict[str, str] = {}
+        self._combinable: set[str] = set()
         for pool in pools:
             self.sizes.setdefault(pool.card, {})[pool.name] = pool.count - pool.withheld
             self.card_of[pool.name] = pool.card
+            if pool.combinable:
+                self._combinable.add(pool.name)
         self._taken: dict[tuple[Demand, Resource], int] = {}
+        self._required: dict[Demand, Mapping[Resource, int]] = {}
+
+    def required(self, demand: Demand) -> Mapping[Resource, int]:
+        """Return the least that must be free for a claim to succeed, as ``free`` counts it."""
+        if (amounts := self._required.get(demand)) is None:
+            amounts = self._required[demand] = {
+                resource: amount if isinstance(resource, str) else self._least_counted(resource, amount)
+                for resource, amount in _required(demand).items()
+            }
+        return amounts
+
+    def _least_counted(self, pools: frozenset[str], devices: int) -> int:
+        """A card counts with one of its pools, so a server that combines several needs fewer than it takes."""
+        uncounted = []
+        for card in self.cards(pools):
+            combined = sum(self.sizes[card][name] for name in self.sizes[card].keys() & pools & self._combinable)
+            uncounted.append(max(combined - self.free(card, pools, {}), 0))
+        counted = 0
+        for extra in sorted(uncounted, reverse=True):
+            if counted < devices:
+                counted += 1
+                devices -= extra
+        return max(counted, devices)
 
     def cards(self, pools: Iterable[str]) -> set[str]:
         return {self.card_of[name] for name in pools if name in self.card_of}

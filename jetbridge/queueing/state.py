@@ -32,6 +32,7 @@ class Pool(NamedTuple):
 
     Pools with the same ``card`` exclude each other: while a device of one is in use, the others offer nothing.
     ``count`` includes the devices in use. ``withheld`` of them have failed or are disabled, and no server holds those.
+    One server can have several ``combinable`` pools of a card, such as two GPUs of one IOMMU group.
     """
 
     name: str
@@ -39,6 +40,7 @@ class Pool(NamedTuple):
     count: int = 1  # type: ignore[assignment]  # hides tuple.count
     withheld: int = 0
     category: Category = Category.GPU
+    combinable: bool = False
 
 
 class Arrival(NamedTuple):

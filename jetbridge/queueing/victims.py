@@ -9,7 +9,6 @@ from itertools import chain, combinations_with_replacement, islice
 
 from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.entries import Booking
-from jetbridge.queueing.resources import required
 from jetbridge.queueing.state import Demand, Holder
 
 MAX_TRIALS = 2000
@@ -39,7 +38,9 @@ def fewest_victims(calendar: Calendar, claim: Booking) -> tuple[str, ...] | None
 def _equivalent_groups(calendar: Calendar, demand: Demand, candidates: Sequence[Holder]) -> list[list[Holder]]:
     """Group the servers that free the same amounts. On a card with several pools it also matters which card they free."""
     cards = calendar.cards
-    resources = dict.fromkeys(chain(required(demand), *(required(each.demand) for each in calendar.bookings)))
+    resources = dict.fromkeys(
+        chain(cards.required(demand), *(cards.required(each.demand) for each in calendar.bookings))
+    )
     groups: dict[Hashable, list[Holder]] = {}
     for holder in candidates:
         freed = tuple(cards.taken(holder.demand, resource) for resource in resources)

@@ -139,7 +139,8 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
     sizes = {name: pool.count for name, pool in pci.items()} | {name: card.total for name, card in cards.items()}
     categories = _categories(conn, node, devices, names, cards)
     pools = [
-        Pool(name, card_of[name], size, unavailable.withheld[name], categories[name]) for name, size in sizes.items()
+        Pool(name, card_of[name], size, unavailable.withheld[name], categories[name], combinable=name in pci)
+        for name, size in sizes.items()
     ]
     empty = _empty_state(conn, state, installed)
     hardware = Hardware(empty, pools, pci, cards, _drives(pools))

@@ -22,6 +22,8 @@ from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server_group import AFFINITY_HINTS
 from jetbridge.model.waiting import WAIT_HINT
+from jetbridge.pci.device import VIRTUAL
+from jetbridge.pci.pool import Pool as PciPool
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.groups import OWNERS, SIZES, groups_of
 from jetbridge.placement.snapshot import ProviderTrees
@@ -193,7 +195,7 @@ class ShapeBuilder:
         sizes = {pool.name: pool.count for pool in model.host.pools}
         if any(need.count > sum(sizes[name] for name in need.pools) for need in needs):
             return None
-        return Demand(needs, tuple(amounts_of(spec).items()))
+        return Demand(_without_companions(needs, model.pci), tuple(amounts_of(spec).items()))
 
     def _needs(self, spec: RequestSpec, matcher: DeviceMatcher, model: HostModel) -> Iterator[Need]:
         root = model.state.uuid
@@ -265,3 +267,18 @@ class ShapeBuilder:
                 frozenset(each.uuid for each in found), frozenset(each.root_uuid for each in found)
             )
         return self._members.get((name, aggregate), _Members())
+
+
+def _without_companions(needs: tuple[Need, ...], pci: Mapping[str, PciPool]) -> tuple[Need, ...]:
+    """Leave out a need for audio or the like beside one for its GPUs. It is served from the same cards, not from more."""
+    companions = {name: pool.wiring.primary for name, pool in pci.items() if pool.wiring and pool.wiring.primary}
+    if not companions:
+        return needs
+    functions = {name: pool.address for name, pool in pci.items() if pool.dev_type not in VIRTUAL}
+    wanted = [{functions.get(name) for name in need.pools} for need in needs]
+
+    def comes_with_gpus(need: Need) -> bool:
+        gpus = {companions.get(name) for name in need.pools}
+        return None not in gpus and any(gpus <= addresses for addresses in wanted)
+
+    return tuple(need for need in needs if not comes_with_gpus(need))
