@@ -76,7 +76,7 @@ _WITHHELD = FilterableQuery(
     _t.compute_node_id,
 )
 """The unowned, unassignable devices that have a health problem or depend on other functions, as in an IOMMU group."""
-_KIND_COLUMNS = _t.compute_node_id, _t.vendor_id, _t.product_id, _t.dev_type, _t.resource_class
+_KIND_COLUMNS = _t.compute_node_id, _t.vendor_id, _t.product_id, _t.dev_type, _t.resource_class, _t.traits, _t.pool_tags
 _COUNTS = FilterableQuery(
     sa.select(
         *_KIND_COLUMNS,
@@ -275,13 +275,14 @@ def existing(conn: Connection, compute_node_ids: Collection[int]) -> dict[int, l
     for each in map(_device, _WITHHELD.rows(conn, compute_node_ids)):
         if note := withheld_note(each):
             key = each.compute_node_id, each.vendor_id, each.product_id, each.dev_type, each.resource_class
-            notes.setdefault(key, []).append(note)
+            notes.setdefault((*key, each.traits, canonical(dict(each.pool_tags))), []).append(note)
     found: dict[int, list[Existing]] = {}
     for row in _COUNTS.rows(conn, compute_node_ids):
-        node, vendor_id, product_id, dev_type, resource_class, devices, free, cleaning, reserved = row
+        node, vendor_id, product_id, dev_type, resource_class, traits, tags, devices, free, cleaning, reserved = row
         counts = devices, int(free) - int(reserved), int(cleaning), int(reserved)
-        own_notes = tuple(notes.get(tuple(row[:5]), ()))
-        kind = Existing(vendor_id, product_id, DeviceType(dev_type), *counts, resource_class, own_notes)
+        own_notes = tuple(notes.get(tuple(row[: len(_KIND_COLUMNS)]), ()))
+        line = traits, decoded(tags).get("live_migratable")
+        kind = Existing(vendor_id, product_id, DeviceType(dev_type), *counts, resource_class, own_notes, *line)
         found.setdefault(node, []).append(kind)
     return found
 

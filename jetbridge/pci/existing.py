@@ -10,6 +10,7 @@ from jetbridge.pci.alias import how_to_ask_for
 from jetbridge.pci.device import DeviceType, PciDevice
 from jetbridge.pci.eligible import EXPLICIT_TYPES
 from jetbridge.pci.request import PciRequest, Properties
+from jetbridge.pci.resource_class import customised
 from jetbridge.reasons import counted
 
 
@@ -18,7 +19,8 @@ class Existing:
     """Device counts of one kind, on one host or summed over several.
 
     ``cleaning`` counts devices whose cleaning is pending or failed. ``reserved`` counts used devices that stay reserved
-    in Placement until they are cleaned. ``resource_class`` is the name in Placement.
+    in Placement until they are cleaned. ``resource_class`` is the name in Placement. ``traits`` and ``live_migratable``
+    are as the device_spec line has them.
     """
 
     vendor_id: str
@@ -30,6 +32,8 @@ class Existing:
     reserved: int = 0
     resource_class: str | None = None
     notes: tuple[str, ...] = ()  # one for each device that has no owner and is not offered
+    traits: str | None = None
+    live_migratable: str | None = None
 
     def times(self, hosts: int) -> Existing:
         """Return the counts of this many equal hosts."""
@@ -61,13 +65,10 @@ def describe_totals(
     texts: dict[str, str | None] = {}
     for request, matching, of_selected_type in _by_request(requests, existing, classes or {}):
         alias, requested_types = str(request.alias_name), " or ".join(sorted(_types(request)))
-        texts[alias] = (
-            _describe_counts(alias, of_selected_type)
-            if of_selected_type
-            else _describe_type_mismatch(alias, matching, requested_types)
-            if matching
-            else None
-        )
+        if of_selected_type:
+            texts[alias] = _describe_with_traits(request, of_selected_type)
+        else:
+            texts[alias] = _describe_type_mismatch(alias, matching, requested_types) if matching else None
     return texts
 
 
@@ -109,10 +110,23 @@ def _types(request: PciRequest) -> frozenset[str]:
     return frozenset(dev_type for alternative in request.spec if (dev_type := alternative.get("dev_type")))
 
 
-def _describe_counts(alias: str, kinds: Sequence[Existing]) -> str:
+def _describe_with_traits(request: PciRequest, kinds: Sequence[Existing]) -> str:
+    """Count the devices whose line has the alias's traits. If none has, an operator may have set them in Placement."""
+    wanted = _trait_keys(request.spec[0].get("traits"))
+    if with_traits := [kind for kind in kinds if wanted <= _trait_keys(kind.traits)]:
+        return _describe_counts(f"{request.alias_name} in all", with_traits)
+    return _describe_counts(f"{request.alias_name} in all, with or without its traits", kinds)
+
+
+def _trait_keys(text: str | None) -> set[str]:
+    """Return a key for each trait of a comma-separated list. Spellings of one trait have the same key."""
+    return {customised(name.upper()) for name in (text or "").split(",") if name}
+
+
+def _describe_counts(subject: str, kinds: Sequence[Existing]) -> str:
     free, cleaning, reserved = (sum(getattr(kind, name) for kind in kinds) for name in ("free", "cleaning", "reserved"))
     parts = [
-        f"{counted(sum(kind.devices for kind in kinds), 'device')} of {alias} in all",
+        f"{counted(sum(kind.devices for kind in kinds), 'device')} of {subject}",
         f"{free or 'none'} of them free",
     ]
     if cleaning:
@@ -148,7 +162,9 @@ def _describe_type_mismatch(alias: str, kinds: Sequence[Existing], named: str) -
 
 
 def _matches_ids(kind: Existing, alternative: Properties, resource_class: str | None) -> bool:
-    """Return whether the ids and the resource class match, ignoring the device type."""
+    """Return whether the ids, the resource class and ``live_migratable`` match, ignoring the device type."""
+    if alternative.get("live_migratable") not in (None, kind.live_migratable):
+        return False
     if resource_class is not None and kind.resource_class != resource_class:
         return False
     have = {"vendor_id": kind.vendor_id, "product_id": kind.product_id}

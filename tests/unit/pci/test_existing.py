@@ -136,3 +136,18 @@ def test_a_resource_class_limits_the_count_to_its_devices() -> None:
 def test_equal_hosts_multiply_every_count():
     one = Existing("10de", "1eb8", DeviceType.PCI, 8, 3, cleaning=2, reserved=1, notes=("hot",))
     assert one.times(2) == Existing("10de", "1eb8", DeviceType.PCI, 16, 6, cleaning=4, reserved=2, notes=("hot", "hot"))
+
+
+def test_only_devices_with_the_traits_and_tags_of_the_alias_are_counted() -> None:
+    kinds = [
+        Existing("10de", "26b9", DeviceType.PCI, 1, 0, traits="fast,Big"),
+        Existing("10de", "26b9", DeviceType.PCI, 2, 2, live_migratable="true"),
+    ]
+
+    def totals(**properties: str) -> str | None:
+        request = PciRequest("r", 1, ({"product_id": "26b9", **properties},), alias_name="GPU")
+        return describe_totals([request], lambda: kinds)["GPU"]
+
+    assert totals(traits="CUSTOM_BIG,fast").startswith("1 device of GPU in all, none of them free")
+    assert totals(live_migratable="true") == "2 devices of GPU in all, 2 of them free"
+    assert totals(traits="set_by_operator") == "3 devices of GPU in all, with or without its traits, 2 of them free"
