@@ -7,8 +7,7 @@ from __future__ import annotations
 
 import json
 import random
-from collections.abc import Iterator
-from dataclasses import asdict
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from benchmarks.brute_force import Alias, Case, Device
@@ -54,20 +53,26 @@ def _draw_alias(rng: random.Random, example: Device) -> Alias:
 
 def settings_of(case: Case) -> dict[str, Any]:
     """Return the host's devices, its ``[pci]`` options and the flavor. Every host node has room for the guest."""
+    keys = ("address", "product_id", "dev_type", "numa_node", "parent_addr")
+    return {
+        "devices": [{"vendor_id": VENDOR_ID} | {key: getattr(device, key) for key in keys} for device in case.devices],
+        "device_spec": [json.dumps({"vendor_id": VENDOR_ID})],
+        **flavor_of(case, lambda product_id: VENDOR_ID),
+    }
+
+
+def flavor_of(case: Case, vendor_of: Callable[[str], str]) -> dict[str, Any]:
+    """Return the flavor and the lines of its aliases."""
     alias_lines = []
     terms = []
     for number, alias in enumerate(case.aliases):
         name = f"alias{number}"
         terms.append(f"{name}:{alias.count}")
         for product_id in alias.product_ids:
-            line = {"name": name, "vendor_id": VENDOR_ID, "product_id": product_id}
+            line = {"name": name, "vendor_id": vendor_of(product_id), "product_id": product_id}
             alias_lines.append(json.dumps({**line, "device_type": alias.dev_type, "numa_policy": alias.policy}))
     extra_specs = {"pci_passthrough:alias": ",".join(terms)}
     if case.guest_nodes:
         extra_specs["hw:numa_nodes"] = str(case.guest_nodes)
-    return {
-        "devices": [{**asdict(device), "vendor_id": VENDOR_ID} for device in case.devices],
-        "device_spec": [json.dumps({"vendor_id": VENDOR_ID})],
-        "alias": alias_lines,
-        "flavor": {"name": "drawn", "vcpus": 2, "memory_mb": 2048, "extra_specs": extra_specs},
-    }
+    flavor = {"name": "drawn", "vcpus": 2, "memory_mb": 2048, "extra_specs": extra_specs}
+    return {"alias": alias_lines, "flavor": flavor}

@@ -5,16 +5,16 @@ A pool's ``users`` are the indexes of the requests that could use it. A cell is 
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cache
 from itertools import combinations, islice
-from math import factorial
 
 from jetbridge.numa.search import Demand
 from jetbridge.numa.topology import HostCell
-from jetbridge.pci.device import VIRTUAL, DeviceType
-from jetbridge.pci.fit import MAX_ORDERS, Refusal
+from jetbridge.pci.device import VIRTUAL
+from jetbridge.pci.fit import Refusal
 from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pool import Level, Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest, ProviderChoice
@@ -32,13 +32,10 @@ class Devices:
 
     def __init__(self, pools: Sequence[Pool], requests: Sequence[PciRequest], providers: ProviderChoice | None) -> None:
         self._requests = requests
-        self._providers = providers or ProviderChoice()
         matcher = PoolMatcher(requests, providers)
         self._users = [(pool, users) for pool in pools if (users := matcher.users(pool))]
         self.pools = tuple(pool for pool, _ in self._users)
-        self.order_free = self._is_order_free()
-        self.orders = min(factorial(len(requests)), MAX_ORDERS)
-        """The number of request orders that the PCI fit may try for one placement."""
+        self.request_count = len(requests)
         self.by_socket = any(request.policy is NumaPolicy.SOCKET for request in requests)
 
     @property
@@ -55,38 +52,6 @@ class Devices:
             (request.count, [pool for pool, users in self._users if index in users])
             for index, request in enumerate(self._requests)
         ]
-
-    def _is_order_free(self) -> bool:
-        """Return whether success depends only on device counts, not on which pool an earlier request takes.
-
-        This holds if any two requests share either all their pools and their policy, or no pool, and no card is a
-        candidate both as a PF and as VFs. Adding host nodes then never hurts, and nodes with equal devices are
-        interchangeable.
-        """
-        as_pfs = {pool.address for pool in self.pools if pool.dev_type is DeviceType.PF}
-        as_vfs = {pool.address for pool in self.pools if pool.dev_type in VIRTUAL}
-        sharing = {users for _, users in self._users}
-        share_policy = all(len({self._requests[index].policy for index in users}) == 1 for users in sharing)
-        share_all_or_none = sum(len(users) for users in sharing) == len(frozenset[int]().union(*sharing))
-        return as_pfs.isdisjoint(as_vfs) and share_policy and share_all_or_none
-
-    # --- equivalent NUMA nodes
-
-    def fingerprints(self, cells: Sequence[HostCell]) -> list[Hashable]:
-        """Return a device fingerprint for each host NUMA node.
-
-        Nodes with equal fingerprints are interchangeable; under the socket policy, only within one socket.
-        """
-        if self.order_free:
-            return [tuple(sorted(self._pool_signatures(cell.id))) for cell in cells]
-        # The order of pools affects the result, so only nodes without devices are interchangeable.
-        bare = {cell.id for cell in cells} - {pool.numa_node for pool in self.pools}
-        return [None if cell.id in bare else cell.id for cell in cells]
-
-    def _pool_signatures(self, node: int) -> Iterator[str]:
-        for pool, users in self._users:
-            if pool.numa_node == node:
-                yield repr((sorted(users), pool.count, pool.rp_uuid if self._providers.by_request else None))
 
     # --- necessary conditions for a placement
 
@@ -107,24 +72,27 @@ class Devices:
             supply = _PoolSupply(pool.dev_type in VIRTUAL, pool.count, near_enough)
             cards.setdefault((pool.numa_node, pool.address), []).append(supply)
         kinds = Counter((node, tuple(card)) for (node, _), card in cards.items())
-        places = {cell.id: (index, cell.socket) for index, cell in enumerate(cells)}
-        demands = []
-        for weights in islice(self._weights([card for _, card in kinds]), MAX_DEMANDS):
-            worth = {card: _weighted_supply(card, weights) for _, card in kinds}
-            wanted = sum(weight * self._requests[index].count for index, weight in weights.items())
-            node_supply = [0] * len(cells)
-            socket_supply = Counter[int | None]()
-            for (node, card), count in kinds.items():
-                far, on_socket, near = worth[card]
-                wanted -= far * count
-                if node in places:
-                    index, socket = places[node]
-                    node_supply[index] += (near - on_socket) * count
-                    socket_supply[socket] += (on_socket - far) * count
-            if wanted > 0:  # otherwise every placement meets it
-                by_cell = tuple(socket_supply[cell.socket] for cell in cells) if any(socket_supply.values()) else ()
-                demands.append(Demand(wanted, tuple(node_supply), by_cell))
-        return demands
+        all_weights = islice(self._weights([card for _, card in kinds]), MAX_DEMANDS)
+        demands = (self._demand(weights, kinds, cells) for weights in all_weights)
+        return [demand for demand in demands if demand.wanted > 0]  # every placement meets the others
+
+    def _demand(self, weights: Mapping[int, int], cards: Counter[_CardOnNode], cells: Sequence[HostCell]) -> Demand:
+        @cache
+        def heaviest(users: frozenset[int]) -> int:
+            return max([weight for index, weight in weights.items() if index in users], default=0)
+
+        wanted = sum(weight * self._requests[index].count for index, weight in weights.items())
+        by_node: dict[int | None, int] = defaultdict(int)
+        by_socket: dict[int | None, int] = defaultdict(int)
+        sockets = {cell.id: cell.socket for cell in cells}
+        for (node, card), count in cards.items():
+            far, on_socket, near = _weighted_supply(card, heaviest)
+            wanted -= far * count
+            if node is not None and node in sockets:
+                by_node[node] += (near - on_socket) * count
+                by_socket[sockets[node]] += (on_socket - far) * count
+        shared = tuple([by_socket[cell.socket] for cell in cells]) if any(by_socket.values()) else ()
+        return Demand(wanted, tuple([by_node[cell.id] for cell in cells]), shared)
 
     def _requests_allowing_remote(self, pool: Pool, users: frozenset[int], *more: NumaPolicy) -> frozenset[int]:
         """Return the requests whose policy allows the pool from another node. ``more`` adds policies to accept."""
@@ -188,11 +156,14 @@ class _PoolSupply:
     users: tuple[frozenset[int], frozenset[int], frozenset[int]]
 
 
-def _weighted_supply(card: Sequence[_PoolSupply], weights: Mapping[int, int]) -> tuple[int, int, int]:
+_CardOnNode = tuple[int | None, tuple[_PoolSupply, ...]]
+
+
+def _weighted_supply(card: Sequence[_PoolSupply], heaviest: Callable[[frozenset[int]], int]) -> Iterator[int]:
     """Return the card's worth to a guest that is elsewhere, on the card's socket, and on the card's node."""
-    worth = [Counter[bool](), Counter[bool](), Counter[bool]()]
+    whole, parts = [0, 0, 0], [0, 0, 0]
     for supply in card:
-        for found, users in zip(worth, supply.users, strict=True):
-            found[supply.part] += supply.count * max((weights.get(at, 0) for at in users), default=0)
-    far, on_socket, near = (max(found.values()) for found in worth)
-    return far, on_socket, near
+        worth = parts if supply.part else whole
+        for distance, users in enumerate(supply.users):
+            worth[distance] += supply.count * heaviest(users)
+    return map(max, whole, parts)

@@ -16,22 +16,17 @@ from jetbridge.numa.cell import CellNeed, CellPlan, Shortage, plan_cell
 from jetbridge.numa.devices import Devices
 from jetbridge.numa.networks import NetworkDemand, far_networks, network_demands
 from jetbridge.numa.order import ScoredChoice, ordered_cells
-from jetbridge.numa.search import MAX_PLACEMENTS, SearchBound, find_placement, matchable
+from jetbridge.numa.search import Demand, SearchBound, find_placement, matchable
 from jetbridge.numa.topology import GuestCell, GuestTopology, HostCell, HostTopology, NumaLimits
 from jetbridge.pci.choice import suspects_last
-from jetbridge.pci.fit import AffinityCells, Choice, Refusal, effect, fit
+from jetbridge.pci.fit import GAVE_UP, AffinityCells, Choice, DeviceFit, Refusal, effect, fit
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import PciRequest, ProviderChoice
+from jetbridge.pci.search import GaveUp
 from jetbridge.reasons import Reason, counted
 
-MAX_TRIES = 1024
-"""The maximum number of request orders tried across all placements, which takes about a second at most.
-
-A solution is nearly always among the first few placements.
-"""
-
-MAX_COMPARED = 56
-"""The limit on host node sets times request orders compared for a multi-node guest: 28 pairs of 8 nodes, 2 orders."""
+MAX_COMPARED = {1: 56, 2: 28, 3: 9, 4: 2}
+"""The most sets of host nodes that are compared for a multi-node guest, by its number of PCI requests."""
 
 
 @dataclass(frozen=True)
@@ -55,8 +50,8 @@ def fit_server(
 
     Pass the host's ``pools`` even if there are no requests: they affect the order of host nodes, and the scheduler and
     the claim must pick the same nodes. Without a guest topology, NUMA policies do not apply. The result equals that of
-    trying every permutation of host nodes, unless the search reaches its bound (rule ``numa.search``). Suspect cards
-    are taken only if the guest does not fit without them.
+    trying every permutation of host nodes, unless a search reaches its bound (``numa.search``, ``pci.search``).
+    Suspect cards are taken only if the guest does not fit without them.
     """
     if guest is None:
         devices = suspects_last(pools, partial(fit, requests=requests, providers=providers))
@@ -76,6 +71,39 @@ def fit_server(
     return suspects_last(pools, lambda among: _fit_cells(host, guest, among, requests, providers, limits, packing))
 
 
+class _DevicesOnNodes:
+    """Fits a server's devices for a guest on the host nodes with these IDs, once for each set."""
+
+    def __init__(
+        self,
+        host: HostTopology,
+        pools: Sequence[Pool],
+        requests: Sequence[PciRequest],
+        providers: ProviderChoice | None,
+    ) -> None:
+        self._pools = pools
+        self._requests = requests
+        self._sockets = {cell.id: cell.socket for cell in host.cells}
+        self._choices: dict[frozenset[int], Choice | None] = {}
+        self.fit = DeviceFit(pools, requests, providers)
+
+    def choose(self, nodes: frozenset[int]) -> Choice | None:
+        """Raises ``GaveUp``."""
+        if nodes not in self._choices:
+            self._choices[nodes] = self.fit.choose(AffinityCells(nodes, self._sockets))
+        return self._choices[nodes]
+
+    def scored(self, nodes: frozenset[int]) -> ScoredChoice | None:
+        try:
+            choice = self.choose(nodes)
+        except GaveUp:  # other nodes may be easier
+            return None
+        return None if choice is None else (effect(self._pools, self._requests, choice, nodes), choice)
+
+    def refusal(self, nodes: frozenset[int]) -> Refusal | None:
+        return self.fit.refusal(AffinityCells(nodes, self._sockets))
+
+
 def _fit_cells(
     host: HostTopology,
     guest: GuestTopology,
@@ -86,35 +114,21 @@ def _fit_cells(
     packing: bool,
 ) -> ServerFit | Refusal:
     devices = Devices(pools, requests, providers)
-    sockets = {cell.id: cell.socket for cell in host.cells}
-
-    def served(near: frozenset[int]) -> Choice | Refusal:
-        return fit(pools, requests, AffinityCells(near, sockets), providers)
-
-    def fit_on_nodes(near: frozenset[int]) -> ScoredChoice | None:
-        result = served(near)
-        return (effect(pools, requests, result, near), result) if isinstance(result, Choice) else None
-
-    cells = ordered_cells(host, guest, pools, devices.by_request(), packing, fit_on_nodes)
+    on_nodes = _DevicesOnNodes(host, pools, requests, providers)
+    cells = ordered_cells(host, guest, pools, devices.by_request(), packing, on_nodes.scored)
     plans = _plans(cells, guest, limits)
     for row in plans:
         shortages = [plan for plan in row if isinstance(plan, Shortage)]
         if len(shortages) == len(row):
             return _shortage_refusal(shortages)
     fits = [[isinstance(plan, CellPlan) for plan in row] for row in plans]
-
-    def serve(chosen: Iterable[int] | None) -> Choice | Refusal:
-        return (
-            fit(pools, requests, None, providers)
-            if chosen is None
-            else served(frozenset(cells[index].id for index in chosen))
-        )
-
     networks = network_demands(cells, guest)
     try:
-        found = _best_connected_placement(fits, cells, devices, fit_on_nodes, networks) or _first_placement(
-            fits, cells, devices, serve, networks
+        found = _best_connected_placement(fits, cells, devices, on_nodes.scored, networks) or _first_placement(
+            fits, cells, devices, on_nodes, networks
         )
+    except GaveUp:
+        return GAVE_UP
     except SearchBound:
         return _refusal(
             "numa.search",
@@ -153,7 +167,7 @@ def _best_connected_placement(
     """
     usable = [index for index in range(len(cells)) if any(row[index] for row in fits)]
     placement_count = comb(len(usable), len(fits))
-    if len(fits) == 1 or placement_count * devices.orders > MAX_COMPARED or not devices.partly_joined:
+    if len(fits) == 1 or placement_count > MAX_COMPARED.get(devices.request_count, 2) or not devices.partly_joined:
         return None
 
     def fit_placement(placed: Sequence[int]) -> ScoredChoice | None:
@@ -175,40 +189,51 @@ def _first_placement(
     fits: Sequence[Sequence[bool]],
     cells: Sequence[HostCell],
     devices: Devices,
-    serve: Callable[[Iterable[int] | None], Choice | Refusal],
+    on_nodes: _DevicesOnNodes,
     networks: Sequence[NetworkDemand],
 ) -> tuple[Sequence[int], Choice] | Refusal | None:
-    """Return the first placement whose devices fit, with those devices. Raises ``SearchBound``.
+    """Return the first placement whose devices fit, with those devices. Raises ``SearchBound`` and ``GaveUp``.
 
-    Return None if CPUs, memory and networks alone rule out every placement. ``serve`` fits the devices for a guest on
-    the given indexes of ``cells``; with None it ignores NUMA affinity.
+    Return None if CPUs, memory and networks alone rule out every placement.
     """
+
+    def ids_of(placed: Iterable[int]) -> frozenset[int]:
+        return frozenset(cells[index].id for index in placed)
+
     network_needs = [network.demand for network in networks]
-    found: tuple[Sequence[int], Choice | Refusal] | None
-    found = find_placement(fits, [None] * len(cells), serve, demands=network_needs)
-    if found is None:
+    first = find_placement(fits, [None] * len(cells), ids_of, demands=network_needs)
+    if first is None:
         return None
-    placed, first_result = found
-    if isinstance(first_result, Choice):
-        return placed, first_result
-    if devices.order_free:
-        # Fail early if the devices do not fit even without affinity, or with every usable node.
-        for chosen in (None, [index for index in range(len(cells)) if any(row[index] for row in fits)]):
-            anywhere = serve(chosen)
-            if isinstance(anywhere, Refusal):
-                return devices.explained(anywhere)
+    first_placed, first_nodes = first
+    if choice := on_nodes.choose(first_nodes):
+        return first_placed, choice
+    # More nodes never hurt, so fail early if the devices do not fit without affinity, or with every usable node.
+    usable = ids_of(index for index in range(len(cells)) if any(row[index] for row in fits))
+    if anywhere := on_nodes.fit.refusal(None) or on_nodes.refusal(usable):
+        return devices.explained(anywhere)
+    if better := _later_placement(fits, cells, devices, on_nodes, network_needs):
+        return better
+    refusal = on_nodes.refusal(first_nodes)
+    return refusal and Refusal((*devices.explained(refusal).reasons, *far_networks(networks)))
 
-    def served(placed: Sequence[int]) -> Choice | None:
-        result = serve(placed)
-        return result if isinstance(result, Choice) else None
 
-    groups = [cell.socket for cell in cells] if devices.by_socket else None
-    demands = [*network_needs, *devices.demands(cells)]
-    limit = min(MAX_PLACEMENTS, MAX_TRIES // devices.orders)
-    better = find_placement(fits, devices.fingerprints(cells), served, limit, groups=groups, demands=demands)
-    if better is None:
-        return Refusal((*devices.explained(first_result).reasons, *far_networks(networks)))
-    return better
+def _later_placement(
+    fits: Sequence[Sequence[bool]],
+    cells: Sequence[HostCell],
+    devices: Devices,
+    on_nodes: _DevicesOnNodes,
+    network_needs: Sequence[Demand],
+) -> tuple[Sequence[int], Choice] | None:
+    """Search all placements, skipping those with too few devices, and those equivalent to one that has failed."""
+    # ``ordered_cells`` has tried the nodes of a single-node guest already.
+    device_needs = devices.demands(cells) if len(fits) > 1 else []
+    return find_placement(
+        fits,
+        on_nodes.fit.search.fingerprints([cell.id for cell in cells]),
+        lambda placed: on_nodes.choose(frozenset(cells[index].id for index in placed)),
+        groups=[cell.socket for cell in cells] if devices.by_socket else None,
+        demands=[*network_needs, *device_needs],
+    )
 
 
 def _plans(

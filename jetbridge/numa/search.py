@@ -9,12 +9,9 @@ In this module, ``guest`` and ``host`` are indexes of NUMA nodes, and a group is
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Callable, Hashable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from heapq import nlargest
-from itertools import islice
 from typing import TypeVar
 
 from jetbridge.errors import JetbridgeError
@@ -25,7 +22,7 @@ MAX_PLACEMENTS = 512
 """The maximum number of placements whose devices are fitted. Real hosts have far fewer classes of nodes."""
 
 MAX_WAYS = 20_000
-"""The maximum number of partial placements examined, which takes about half a second."""
+"""The maximum number of partial placements examined."""
 
 MAX_CHECKS = 100_000
 """The maximum number of comparisons of a demand with a partial placement."""
@@ -49,12 +46,13 @@ class Demand:
 
     def is_lost(self, placed: Sequence[int], more: int, groups: Sequence[Hashable]) -> bool:
         """Return whether ``placed`` plus the best ``more`` other nodes fall short. ``groups`` has each node's group."""
-        best = islice((host for host in self._hosts_by_supply if host not in placed), more)
-        found = sum(self.has[host] for host in (*placed, *best))
-        if self.shared:
+        found = sum(map(self.has.__getitem__, placed))
+        if more and found < self.wanted:
+            found += sum([self.has[host] for host in self._hosts_by_supply if host not in placed][:more])
+        if self.shared and found < self.wanted:
             shared = dict(zip(groups, self.shared, strict=True))
-            found += sum(shared.pop(group) for group in {groups[host] for host in placed})
-            found += sum(nlargest(more, shared.values()))
+            found += sum([shared.pop(groups[host], 0) for host in placed])
+            found += sum(sorted(shared.values(), reverse=True)[:more])
         return found < self.wanted
 
 
@@ -93,18 +91,18 @@ def find_placement(
     # Coarser classes for pruning, based only on ``fits`` and the demands.
     plain = _Symmetry(groups if any(demand.shared for demand in demands) else [None] * hosts, signatures)
     feasible: dict[Hashable, bool] = {}
-    max_ways = min(MAX_WAYS, MAX_CHECKS // max(1, len(demands)))
+    pruning = _Pruning(demands, groups)
     examined = 0
 
     def can_complete(placed: tuple[int, ...]) -> bool:
         """Return whether the partial placement can be completed so that it meets all demands."""
         state = plain.state(placed)
         if state not in feasible:
-            if len(feasible) == max_ways:
+            if len(feasible) == MAX_WAYS or pruning.checks > MAX_CHECKS:
                 raise SearchBound
             rest = fits[len(placed) :]
             feasible[state] = (
-                not any(demand.is_lost(placed, len(rest), groups) for demand in demands)
+                not pruning.is_lost(placed, len(rest))
                 and matchable(rest, frozenset(placed))
                 and (not rest or not demands or any(map(can_complete, extensions(placed, plain.classes))))
             )
@@ -131,8 +129,10 @@ def find_placement(
             if result is not None:
                 return placed, result
         else:
+            # For two equal guest nodes, an earlier branch has tried the lower host node first.
+            lowest = placed[-1] if placed and fits[len(placed)] == fits[len(placed) - 1] else 0
             for deeper in extensions(placed, alike.classes):
-                found = descend(deeper)
+                found = descend(deeper) if deeper[-1] >= lowest else None
                 if found is not None:
                     return found
         # The counts per class imply the depth, so they identify the state.
@@ -140,6 +140,33 @@ def find_placement(
         return None
 
     return descend(())
+
+
+class _Pruning:
+    """Compares placements with the demands. Most demands never decide anything.
+
+    A partial placement is therefore compared only with those that have ruled out a complete one.
+    """
+
+    def __init__(self, demands: Sequence[Demand], groups: Sequence[Hashable]) -> None:
+        self._groups = groups
+        self._untried = list(dict.fromkeys(demands))
+        self._decisive: list[Demand] = []
+        self.checks = 0
+
+    def is_lost(self, placed: Sequence[int], more: int) -> bool:
+        self.checks += len(self._decisive)
+        if any(demand.is_lost(placed, more, self._groups) for demand in self._decisive):
+            return True
+        if more:
+            return False
+        self.checks += len(self._untried)
+        for demand in self._untried:
+            if demand.is_lost(placed, more, self._groups):
+                self._untried.remove(demand)
+                self._decisive.append(demand)
+                return True
+        return False
 
 
 class _Symmetry:
@@ -153,20 +180,22 @@ class _Symmetry:
         numbers = {kind: number for number, kind in enumerate(dict.fromkeys(kinds))}
         self.classes = [numbers[kind] for kind in kinds]
         fingerprint_numbers = {fingerprint: number for number, fingerprint in enumerate(dict.fromkeys(fingerprints))}
-        sizes = Counter(kinds)
-        shapes: dict[Hashable, list[tuple[int, int, int]]] = {}
-        for (group, fingerprint), number in numbers.items():
-            shapes.setdefault(group, []).append((fingerprint_numbers[fingerprint], sizes[group, fingerprint], number))
-        self._shapes = [sorted(shape) for shape in shapes.values()]
+        self._fingerprints = [fingerprint_numbers[fingerprint] for fingerprint in fingerprints]
+        self._groups = groups
+        members = self._by_group(range(len(groups)))
+        shapes = list(members.values())
+        self._shapes = {group: shapes.index(shape) for group, shape in members.items()}
 
-    def state(self, placed: Sequence[int]) -> Hashable:
+    def state(self, placed: Iterable[int]) -> Hashable:
         """Return a key that is equal for equivalent placements."""
-        taken = Counter(self.classes[host] for host in placed)
-        return tuple(
-            sorted(
-                tuple((fingerprint, size, taken[kind]) for fingerprint, size, kind in shape) for shape in self._shapes
-            )
-        )
+        return tuple(sorted([(self._shapes[group], *taken) for group, taken in self._by_group(placed).items()]))
+
+    def _by_group(self, hosts: Iterable[int]) -> dict[Hashable, list[int]]:
+        """Return the sorted fingerprints of these host nodes, by group."""
+        by_group: dict[Hashable, list[int]] = {}
+        for host in sorted(hosts, key=self._fingerprints.__getitem__):
+            by_group.setdefault(self._groups[host], []).append(self._fingerprints[host])
+        return by_group
 
 
 def matchable(fits: Sequence[Sequence[bool]], closed: frozenset[int]) -> bool:

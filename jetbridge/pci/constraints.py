@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
+from operator import itemgetter
 
 from jetbridge.pci.choice import Choice, Fitter, PoolPick, Refusal
 from jetbridge.pci.device import VIRTUAL
@@ -18,44 +19,82 @@ from jetbridge.reasons import Reason, counted, some
 Cost = Callable[[Choice], tuple[int, ...]]
 
 
+def completed(choice: Choice, pools: Sequence[Pool]) -> Choice | Refusal:
+    """Return the choice with its extras, or the first dependency that it lacks. ``pools`` are all that are free."""
+    free = _by_address(pools)
+    choice = _with_companions(choice, free)
+    gpus = _partitioned_gpus(choice)
+    if not gpus:
+        return _checked(choice)
+    known = _all_partitions(pools)
+    exact = [partition for partition in _free_partitions(known, free) if gpus.keys() == set(partition.gpus)]
+    results = [_checked(_with_extras(choice, gpus[each.gpus[0]], each.switches, free)) for each in exact]
+    results.append(Refusal((_no_partition(len(gpus), known, free),)))
+    return next((result for result in results if isinstance(result, Choice)), results[0])
+
+
 def constrained(pools: Sequence[Pool], fit: Fitter, cost: Cost) -> Choice | Refusal:
-    """Fit the requests. If they take partitioned GPUs, return the cheapest choice that is exactly one partition."""
+    """Fit the requests. If they take partitioned GPUs, return the cheapest choice that is exactly one partition.
+
+    It can refuse although other devices would do.
+    """
     result = _with_whole_cards(pools, fit)
     count = 0 if isinstance(result, Refusal) else len(_partitioned_gpus(result))
     if not count:
         return result
     free = _by_address(pools)
-    all_partitions = list(dict.fromkeys(partition for pool in pools for partition in _partitions(pool)))
-    free_partitions = [each for each in all_partitions if free.keys() >= {*each.gpus, *each.switches}]
+    known = _all_partitions(pools)
+    free_partitions = _free_partitions(known, free)
     options = []
-    for partition in (each for each in free_partitions if len(each.gpus) == count):
-        inside = [pool for pool in pools if not _partitions(pool) or pool.address in partition.gpus]
-        option = _with_whole_cards(inside, fit)
-        if isinstance(option, Choice) and len(gpus := _partitioned_gpus(option)) == count:
-            option = _with_extras(option, gpus[partition.gpus[0]], partition.switches, free)
-            broken = sum(not gpus.keys().isdisjoint(other.gpus) for other in free_partitions)
+    for partition in free_partitions:
+        if len(partition.gpus) == count and (option := _on_partition(partition, pools, fit)):
+            broken = sum(not set(partition.gpus).isdisjoint(other.gpus) for other in free_partitions)
             options.append(((*cost(option), broken), option))
     if options:
-        return min(options, key=lambda each: each[0])[1]
+        return min(options, key=itemgetter(0))[1]
     outside = _with_whole_cards([pool for pool in pools if not _partitions(pool)], fit)
-    return outside if isinstance(outside, Choice) else Refusal((_no_partition(count, all_partitions, free),))
+    return outside if isinstance(outside, Choice) else Refusal((_no_partition(count, known, free),))
+
+
+def _on_partition(partition: Partition, pools: Sequence[Pool], fit: Fitter) -> Choice | None:
+    """Fit the requests so that they take all GPUs of the partition, and add its switches."""
+    inside = [pool for pool in pools if not _partitions(pool) or pool.address in partition.gpus]
+    result = _with_whole_cards(inside, fit)
+    if isinstance(result, Refusal) or len(gpus := _partitioned_gpus(result)) != len(partition.gpus):
+        return None
+    choice = _with_extras(result, gpus[partition.gpus[0]], partition.switches, _by_address(pools))
+    return None if _missing_dependencies(choice) else choice
 
 
 def _with_whole_cards(pools: Sequence[Pool], fit: Fitter) -> Choice | Refusal:
     """Fit again without each chosen device that lacks a function it depends on."""
     reasons: list[Reason] = []
     while isinstance(result := fit(pools), Choice):
-        free = _by_address(pools)
-        for request_id, takes in result.takes.items():
-            companions = [each for take in takes if take.pool.wiring for each in take.pool.wiring.companions]
-            result = _with_extras(result, request_id, companions, free)
-        taken = _by_address([take.pool for take in result.taken])
-        unusable = {address: reason for address, pool in taken.items() if (reason := _missing_dependency(pool, taken))}
+        result = _with_companions(result, _by_address(pools))
+        unusable = _missing_dependencies(result)
         if not unusable:
             return result
         reasons += unusable.values()
         pools = [pool for pool in pools if pool.dev_type in VIRTUAL or pool.address not in unusable]
     return Refusal((reasons[0],)) if reasons else result
+
+
+def _with_companions(choice: Choice, free: Mapping[str, Pool]) -> Choice:
+    for request_id, takes in choice.takes.items():
+        companions = [each for take in takes if take.pool.wiring for each in take.pool.wiring.companions]
+        choice = _with_extras(choice, request_id, companions, free)
+    return choice
+
+
+def _checked(choice: Choice) -> Choice | Refusal:
+    reasons = tuple(_missing_dependencies(choice).values())
+    return Refusal(reasons[:1]) if reasons else choice
+
+
+def _missing_dependencies(choice: Choice) -> dict[str, Reason]:
+    """Return a reason for each chosen function that lacks another, by its address."""
+    taken = _by_address([take.pool for take in choice.taken])
+    return {address: reason for address, pool in taken.items() if (reason := _missing_dependency(pool, taken))}
 
 
 def _missing_dependency(pool: Pool, taken: Mapping[str, Pool]) -> Reason | None:
@@ -99,6 +138,14 @@ def _no_partition(count: int, known: Sequence[Partition], free: Mapping[str, Poo
 
 def _partitions(pool: Pool) -> tuple[Partition, ...]:
     return pool.wiring.partitions if pool.wiring else ()
+
+
+def _all_partitions(pools: Sequence[Pool]) -> list[Partition]:
+    return list(dict.fromkeys(partition for pool in pools for partition in _partitions(pool)))
+
+
+def _free_partitions(known: Sequence[Partition], free: Mapping[str, Pool]) -> list[Partition]:
+    return [partition for partition in known if free.keys() >= {*partition.gpus, *partition.switches}]
 
 
 def _partitioned_gpus(choice: Choice) -> dict[str, str]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from jetbridge.pci.device import VIRTUAL, DeviceType
@@ -17,7 +17,7 @@ NOT_COMPARED = frozenset({"resource_class", "traits", "rp_uuid", "rp_uuids"})
 EXPLICIT_TYPES = frozenset({DeviceType.PF, DeviceType.VDPA})
 """Types that a request must name explicitly: a PF blocks all its VFs, and a vDPA device is not a plain PCI device."""
 
-_POOL_ATTRIBUTES = frozenset({"vendor_id", "product_id", "numa_node", "dev_type", "address", "parent_ifname"})
+POOL_ATTRIBUTES = frozenset({"vendor_id", "product_id", "numa_node", "dev_type", "address", "parent_ifname"})
 
 
 @dataclass(frozen=True)
@@ -84,7 +84,7 @@ def mismatches(pool: Pool, properties: Properties, *, from_port: bool) -> list[s
 
 def pool_value(pool: Pool, name: str) -> str | None:
     """Return the pool's value of a property, or None if it has none."""
-    value = getattr(pool, name) if name in _POOL_ATTRIBUTES else pool.tags.get(name)
+    value = getattr(pool, name) if name in POOL_ATTRIBUTES else pool.tags.get(name)
     return None if value is None else str(value)
 
 
@@ -143,16 +143,15 @@ def among_allowed(situation: FitContext, candidates: Candidates) -> Candidates:
     allowed = situation.allowed
     if allowed is None:
         return candidates
-    kinds = _kinds_per_provider(candidates)
-    usable = [each for each in candidates if each.pool.rp_uuid in allowed and kinds[each.pool.rp_uuid] == 1]
+    usable_providers = allowed - ambiguous_providers([candidate.pool for candidate in candidates])
+    usable = [candidate for candidate in candidates if candidate.pool.rp_uuid in usable_providers]
     return _at_most(usable, Counter(allowed)) if situation.apart else usable
 
 
-def _kinds_per_provider(candidates: Candidates) -> Counter[str | None]:
-    """Count each provider's pools. The VFs that hold the project's data are as good as the card's clean ones."""
-    pools = [candidate.pool for candidate in candidates]
-    kinds = Counter(pool.rp_uuid for pool in pools if pool.kept_for is None)
-    return kinds | Counter(pool.rp_uuid for pool in pools if pool.kept_for is not None)
+def ambiguous_providers(pools: Iterable[Pool]) -> set[str | None]:
+    """Return the providers with several of these pools. A project's used drives are as good as the card's clean ones."""
+    kinds = Counter((pool.rp_uuid, pool.kept_for is None) for pool in pools)
+    return {provider for (provider, _), count in kinds.items() if count > 1}
 
 
 def _at_most(candidates: Candidates, limits: Mapping[str, int]) -> Candidates:
@@ -176,7 +175,7 @@ def of_providers(situation: FitContext, candidates: Candidates) -> Candidates:
         return candidates
     wanted = Counter(situation.providers)
     listed = [candidate for candidate in candidates if candidate.pool.rp_uuid in wanted]
-    if wanted.total() != situation.request.count or max(_kinds_per_provider(listed).values(), default=0) > 1:
+    if wanted.total() != situation.request.count or ambiguous_providers(each.pool for each in listed):
         return []
     free = Counter[str]()
     for candidate in listed:

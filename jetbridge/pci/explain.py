@@ -1,6 +1,6 @@
 """Builds the refusal reason for each rule of the PCI fit.
 
-The function for a step of ``fit.STEPS`` receives the candidate devices ``before`` and ``after`` that step.
+The function for a step of ``in_order.STEPS`` receives the candidate devices ``before`` and ``after`` that step.
 """
 
 from __future__ import annotations
@@ -48,6 +48,14 @@ def bad_count(request: PciRequest) -> Reason:
         text=f"{label(request)} asks for {request.count} devices",
         request=label(request),
         hint="ask for at least 1",
+    )
+
+
+def gave_up(steps: int) -> Reason:
+    return Reason(
+        rule="pci.search",
+        text=f"the search for devices gave up after {steps} steps, so they may or may not fit",
+        hint="use fewer aliases that match the same cards, or ask for either their PFs or their VFs",
     )
 
 

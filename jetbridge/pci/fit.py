@@ -1,34 +1,35 @@
 """Fits PCI requests to pools and selects devices. Filters, dry runs and the claim all use it.
 
-Requests are served in order, each through the same steps: properties, device types that must be named explicitly,
-devices left by earlier requests, Placement's providers, PF-VF exclusion, and NUMA affinity. NUMA comes last, so that it
-considers only devices that could really be taken.
+``pci/search.py`` decides whether the requests fit. If they do, ``pci/in_order.py`` gives each its best devices, and
+``pci/pairing.py`` and ``pci/constraints.py`` refine that choice. If that leaves a request with too few, the server gets
+the devices that the search found, improved request by request.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
-from itertools import chain, islice, permutations
+from collections.abc import Collection, Hashable, Iterable, Sequence
+from dataclasses import replace
+from functools import cached_property, partial
 
 from jetbridge.errors import PciDeviceRequestFailed
 from jetbridge.pci import eligible, explain
-from jetbridge.pci.choice import Choice, PoolPick, Refusal
-from jetbridge.pci.choose import broken, choose, described, distance
-from jetbridge.pci.constraints import constrained
-from jetbridge.pci.device import VIRTUAL, DeviceType, PciDevice
-from jetbridge.pci.eligible import AffinityCells, Candidate, Candidates, FitContext, total
+from jetbridge.pci.choice import Choice, Fitter, PoolPick, Refusal
+from jetbridge.pci.constraints import completed, constrained
+from jetbridge.pci.device import VIRTUAL, PciDevice
+from jetbridge.pci.eligible import AffinityCells
+from jetbridge.pci.in_order import candidates_for, serve_in_order
 from jetbridge.pci.matcher import PoolMatcher
 from jetbridge.pci.pairing import paired, unpaired
-from jetbridge.pci.pool import Level, Pool, is_free, pool_key, tag_count
+from jetbridge.pci.pool import Level, Pool, is_free, pool_key
+from jetbridge.pci.proximity import broken, described, distance
 from jetbridge.pci.request import PciRequest, ProviderChoice
-from jetbridge.pci.supply import Supply
-from jetbridge.reasons import Reason
+from jetbridge.pci.search import MAX_STEPS, GaveUp, Search
 
 __all__ = [
+    "GAVE_UP",
     "AffinityCells",
     "Choice",
+    "DeviceFit",
     "PoolPick",
     "Refusal",
     "effect",
@@ -38,9 +39,7 @@ __all__ = [
     "refusal",
 ]
 
-
-MAX_ORDERS = 24
-"""The maximum number of request orders to try. It covers every permutation of up to four requests."""
+GAVE_UP = Refusal((explain.gave_up(MAX_STEPS),))
 
 
 def fit(
@@ -54,20 +53,127 @@ def fit(
     ``pools`` must be in ``pool_order``. ``cells`` is None if the guest has no NUMA topology; no NUMA policy then
     applies. Each provider chosen for a request must supply as many devices as it is listed times.
 
-    ``pci/choose.py`` selects among the eligible devices. If a later request is left with too few, it is moved to the
-    front, and then other orders are tried. ``pci/pairing.py`` and ``pci/constraints.py`` refine the choice.
+    It refuses only if no valid assignment exists, or with ``GAVE_UP``.
     """
-    fit_together = partial(_fit_all, requests=requests, cells=cells, providers=providers)
-    cost = partial(_cost, cells=cells)
+    return DeviceFit(pools, requests, providers).fit(cells)
 
-    def fit_with_pairing(among: Sequence[Pool]) -> Choice | Refusal:
-        result = fit_together(among)
-        if len(requests) < 2 or isinstance(result, Refusal) or not unpaired(result):
-            return result
-        matcher = PoolMatcher(requests, providers)
-        return paired(result, [pool for pool in among if matcher.users(pool)], fit_together, cost)
 
-    return constrained(pools, fit_with_pairing, cost) if any(pool.wiring for pool in pools) else fit_with_pairing(pools)
+def refusal(pools: Sequence[Pool], requests: Sequence[PciRequest]) -> Refusal | None:
+    """Return why ``fit`` would refuse the requests, or None. It is faster, because it selects no devices."""
+    if len(requests) == 1 and _clearly_fits(pools, requests[0]):
+        return None
+    if len(requests) > 1 or any(pool.wiring for pool in pools):
+        return DeviceFit(pools, requests, None).refusal(None)
+    candidates = candidates_for(pools, requests[0]) if requests else ()
+    return candidates if isinstance(candidates, Refusal) else None
+
+
+class DeviceFit:
+    """One server's requests on one host, to be fitted for any choice of NUMA nodes. All share one bound."""
+
+    def __init__(self, pools: Sequence[Pool], requests: Sequence[PciRequest], providers: ProviderChoice | None) -> None:
+        self._pools = pools
+        self._requests = requests
+        self._providers = providers or ProviderChoice()
+        self._groups = _identical_groups(requests, self._providers)
+        self._merged = [_merged(group) for group in self._groups]
+        self._is_wired = any(pool.wiring for pool in pools)
+        # Nothing competes with a single request for independent devices, so serving it is exact.
+        can_conflict = self._is_wired or len(self._merged) > 1
+        self._needs_search = can_conflict and all(request.count > 0 for request in requests)
+
+    @cached_property
+    def search(self) -> Search:
+        return Search(self._pools, self._merged, self._providers)
+
+    def fit(self, cells: AffinityCells | None) -> Choice | Refusal:
+        if not self._needs_search:
+            return self._preferred(cells)
+        try:
+            return self.choose(cells) or self._any_in_order(cells)
+        except GaveUp:
+            return GAVE_UP
+
+    def choose(self, cells: AffinityCells | None) -> Choice | None:
+        """Return the devices, or None without working out a reason. Raises ``GaveUp``."""
+        if not self._needs_search:
+            return _choice_or_none(self._preferred(cells))
+        try:
+            valid = self.search.find(cells)
+        except GaveUp:
+            if preferred := _choice_or_none(self._preferred(cells)):
+                return preferred
+            raise
+        if valid is None:
+            return None
+        self.search.renew_steps()
+        return _choice_or_none(self._preferred(cells)) or self._improved(valid, cells)
+
+    def refusal(self, cells: AffinityCells | None) -> Refusal | None:
+        """Return why ``fit`` would refuse, or None, without choosing the best devices."""
+        try:
+            if self._needs_search and self.search.find(cells):
+                return None
+            result = self._any_in_order(cells)
+        except GaveUp:
+            result = self.fit(cells)
+        return result if isinstance(result, Refusal) else None
+
+    def _any_in_order(self, cells: AffinityCells | None) -> Choice | Refusal:
+        """Serve the requests as quickly as possible, to see which rule stops them."""
+        result = serve_in_order(self._pools, self._requests, cells, self._providers, by_proximity=False)
+        return completed(result, self._pools) if isinstance(result, Choice) else result
+
+    def _preferred(self, cells: AffinityCells | None) -> Choice | Refusal:
+        """Serve the requests in their own order, each with its best devices."""
+        in_order = partial(self._in_order, cells=cells)
+
+        def with_pairing(pools: Sequence[Pool]) -> Choice | Refusal:
+            result = in_order(pools)
+            return self._paired(result, pools, in_order, cells) if isinstance(result, Choice) else result
+
+        if self._is_wired:
+            return constrained(self._pools, with_pairing, partial(_cost, cells=cells))
+        return with_pairing(self._pools)
+
+    def _in_order(self, pools: Sequence[Pool], cells: AffinityCells | None) -> Choice | Refusal:
+        if len(self._merged) < len(self._requests):
+            result = serve_in_order(pools, self._merged, cells, self._providers)
+            if isinstance(result, Choice):
+                return _distributed(result, self._groups)
+        return serve_in_order(pools, self._requests, cells, self._providers)
+
+    def _paired(self, choice: Choice, pools: Sequence[Pool], refit: Fitter, cells: AffinityCells | None) -> Choice:
+        if len(self._requests) < 2 or not unpaired(choice):
+            return choice
+        matcher = PoolMatcher(self._requests, self._providers)
+        return paired(choice, [pool for pool in pools if matcher.users(pool)], refit, partial(_cost, cells=cells))
+
+    def _improved(self, valid: Choice, cells: AffinityCells | None) -> Choice:
+        """Give each request the best devices that the others leave, if those are valid too. Then add the extras."""
+        for request in self._merged:
+            others = Choice({key: takes for key, takes in valid.takes.items() if key != request.request_id})
+            best = serve_in_order(self._pools, [request], cells, self._providers, taken=others.taken)
+            if isinstance(best, Choice):
+                variant = Choice({**valid.takes, **best.takes})
+                valid = variant if isinstance(completed(variant, self._pools), Choice) else valid
+        paired_choice = self._paired(valid, self._pools, partial(self._search_among, cells=cells), cells)
+        result = completed(_distributed(paired_choice, self._groups), self._pools)
+        assert isinstance(result, Choice), result
+        return result
+
+    def _search_among(self, usable: Sequence[Pool], cells: AffinityCells | None) -> Choice | Refusal:
+        """Search among some of the pools that the requests match. The others can still come as extras."""
+        matcher = PoolMatcher(self._requests, self._providers)
+        unusable = [pool for pool in self._pools if not matcher.users(pool)]
+        try:
+            return Search([*usable, *unusable], self._merged, self._providers).find(cells) or Refusal(())
+        except GaveUp:
+            return GAVE_UP
+
+
+def _choice_or_none(result: Choice | Refusal) -> Choice | None:
+    return result if isinstance(result, Choice) else None
 
 
 def _cost(choice: Choice, cells: AffinityCells | None) -> tuple[int, ...]:
@@ -78,38 +184,20 @@ def _cost(choice: Choice, cells: AffinityCells | None) -> tuple[int, ...]:
     return far, len(set(fabrics)) - len(fabrics), unpaired(choice)
 
 
-def _fit_all(
-    pools: Sequence[Pool],
-    requests: Sequence[PciRequest],
-    cells: AffinityCells | None = None,
-    providers: ProviderChoice | None = None,
-) -> Choice | Refusal:
-    request_groups = _identical_groups(requests, providers)
-    if len(request_groups) == len(requests):
-        return _fit_in_any_order(pools, requests, cells, providers)
-    result = _fit_in_any_order(
-        pools,
-        [replace(group[0], count=sum(each.count for each in group)) for group in request_groups],
-        cells,
-        providers,
-    )
-    if isinstance(result, Choice):
-        return _distributed(result, request_groups)
-    ungrouped = _attempt(pools, requests, cells, providers)  # names the one request that got too few
-    return ungrouped if isinstance(ungrouped, Choice) else ungrouped.refusal
-
-
-def _identical_groups(requests: Sequence[PciRequest], providers: ProviderChoice | None) -> list[list[PciRequest]]:
+def _identical_groups(requests: Sequence[PciRequest], providers: ProviderChoice) -> list[list[PciRequest]]:
     """Group identical single-device requests, such as a server's ports on one network. Other requests stay alone.
 
     Fitted as one request, a group gets devices that are close together, and its internal order does not matter.
     """
-    chosen_providers = {} if providers is None else providers.by_request
     request_groups: dict[Hashable, list[PciRequest]] = {}
     for index, request in enumerate(requests):
-        ungrouped = request.count != 1 or request.request_id in chosen_providers
+        ungrouped = request.count != 1 or request.request_id in providers.by_request
         request_groups.setdefault(index if ungrouped else _request_key(request, providers), []).append(request)
     return list(request_groups.values())
+
+
+def _merged(group: Sequence[PciRequest]) -> PciRequest:
+    return group[0] if len(group) == 1 else replace(group[0], count=len(group))
 
 
 def _request_key(request: PciRequest, providers: ProviderChoice | None) -> Hashable:
@@ -138,55 +226,6 @@ def _distributed(choice: Choice, request_groups: Sequence[Sequence[PciRequest]])
     return Choice(takes)
 
 
-def _fit_in_any_order(
-    pools: Sequence[Pool],
-    requests: Sequence[PciRequest],
-    cells: AffinityCells | None,
-    providers: ProviderChoice | None,
-) -> Choice | Refusal:
-    first_attempt = _attempt(pools, requests, cells, providers)
-    if isinstance(first_attempt, Choice):
-        return first_attempt
-    if not first_attempt.served:  # a request that fails when it is served first fails in every order
-        return first_attempt.refusal
-    last, order = first_attempt, tuple(range(len(requests)))
-    supply = Supply(pools, requests, cells, providers or ProviderChoice())
-    if supply.is_short_of(order):
-        return first_attempt.refusal
-    orders = islice(permutations(order), MAX_ORDERS)
-    request_keys = [_request_key(request, providers) for request in requests]
-    tried = {tuple(request_keys)}
-    while last.served and len(tried) < MAX_ORDERS:
-        if supply.is_short_of(order[: last.served + 1]):
-            break
-        failed_first = (order[last.served], *order[: last.served], *order[last.served + 1 :])
-        next_order = next(
-            (one for one in chain([failed_first], orders) if tuple(request_keys[index] for index in one) not in tried),
-            None,
-        )
-        if next_order is None:
-            break
-        order = next_order
-        tried.add(tuple(request_keys[index] for index in order))
-        result = _attempt(pools, [requests[index] for index in order], cells, providers)
-        if isinstance(result, Choice):
-            return Choice({request.request_id: result.takes[request.request_id] for request in requests})
-        last = result
-    return first_attempt.refusal
-
-
-def refusal(pools: Sequence[Pool], requests: Sequence[PciRequest]) -> Refusal | None:
-    """Return why ``fit`` would refuse the requests, or None. For a single request, skip device selection if possible."""
-    if len(requests) == 1 and _clearly_fits(pools, requests[0]):
-        return None
-    result: Choice | Candidates | Refusal
-    if any(pool.wiring for pool in pools):
-        result = fit(pools, requests)
-    else:
-        result = _candidates_for(pools, requests[0]) if len(requests) == 1 else _fit_all(pools, requests)
-    return result if isinstance(result, Refusal) else None
-
-
 def _clearly_fits(pools: Sequence[Pool], request: PciRequest) -> bool:
     """Check quickly that the request clearly fits, as on most hosts. VFs are ignored: they and their PF conflict."""
     usable = sum(
@@ -197,13 +236,6 @@ def _clearly_fits(pools: Sequence[Pool], request: PciRequest) -> bool:
         ]
     )
     return usable >= request.count > 0
-
-
-def _candidates_for(
-    pools: Sequence[Pool], request: PciRequest, cells: AffinityCells | None = None
-) -> Candidates | Refusal:
-    stock = _RemainingDevices(pools)
-    return _eligible_candidates(FitContext(request, cells, (), stock.left, stock.takers, stock.blockers), stock.all)
 
 
 def explained(requests: Sequence[PciRequest], choice: Choice) -> str:
@@ -264,159 +296,3 @@ def pick_devices(
             taken += [group.pop() for _ in range(take.count)]
         picked[request_id] = tuple(taken)
     return picked
-
-
-@dataclass(frozen=True)
-class _FailedAttempt:
-    """A failed attempt: the first ``served`` requests fitted, and the next one did not."""
-
-    served: int
-    refusal: Refusal
-
-
-def _attempt(
-    pools: Sequence[Pool],
-    requests: Sequence[PciRequest],
-    cells: AffinityCells | None,
-    providers: ProviderChoice | None,
-) -> Choice | _FailedAttempt:
-    stock = _RemainingDevices(pools)
-    takes: dict[str, tuple[PoolPick, ...]] = {}
-    for number, request in enumerate(requests, start=1):
-        situation = FitContext(
-            request=request,
-            cells=cells,
-            providers=_providers_of(request, providers),
-            left=stock.left,
-            takers=stock.takers,
-            blockers=stock.blockers,
-            allowed=None if providers is None else providers.allowed.get(request.request_id),
-            apart=providers is not None and providers.apart,
-        )
-        tiers = _tiers(situation, stock, requests[number:], providers or ProviderChoice())
-        outcome = _serve(situation, stock, tiers)
-        if isinstance(outcome, Refusal):
-            return _FailedAttempt(number - 1, outcome)
-        stock.take(outcome, explain.label(request), apart=situation.apart)
-        taken = tuple(PoolPick(pool=candidate.pool, count=candidate.count) for candidate in outcome)
-        takes[request.request_id] = takes.get(request.request_id, ()) + taken
-    return Choice(takes=takes)
-
-
-_NO_REQUESTS: frozenset[str] = frozenset()
-
-
-class _RemainingDevices:
-    """The remaining devices of each pool while requests are served in turn."""
-
-    def __init__(self, pools: Sequence[Pool]) -> None:
-        self.all = [Candidate(index, pool, pool.count) for index, pool in enumerate(pools)]
-        self.left = [pool.count for pool in pools]
-        self.takers: dict[int, frozenset[str]] = {}
-        self.blockers: dict[int, frozenset[str]] = {}
-        self._pfs: dict[str, list[int]] = {}
-        self._vfs: dict[str, list[int]] = {}
-        for index, pool in enumerate(pools):
-            if pool.dev_type is DeviceType.PF:
-                self._pfs.setdefault(pool.address, []).append(index)
-            elif pool.dev_type in VIRTUAL:
-                self._vfs.setdefault(pool.address, []).append(index)
-
-    def take(self, taken: Candidates, label: str, *, apart: bool) -> None:
-        for candidate in taken:
-            self.left[candidate.index] -= candidate.count
-            if apart and candidate.pool.rp_uuid is not None:
-                self.left[candidate.index] = 0
-            self.takers[candidate.index] = self.takers.get(candidate.index, _NO_REQUESTS) | {label}
-            for relative in self.relatives(candidate.pool):
-                self.left[relative] = 0
-                self.blockers[relative] = self.blockers.get(relative, _NO_REQUESTS) | {label}
-
-    def relatives(self, pool: Pool) -> list[int]:
-        """Return the indexes of the pools that are blocked once a device of this pool is taken."""
-        if pool.dev_type is DeviceType.PF:
-            return self._vfs.get(pool.address, [])
-        return self._pfs.get(pool.address, []) if pool.dev_type in VIRTUAL else []
-
-
-_Keep = Callable[[FitContext, Candidates], Candidates]
-_Explain = Callable[[FitContext, Candidates, Candidates], Reason]
-
-STEPS: tuple[tuple[_Keep, _Explain], ...] = (
-    (eligible.with_properties, explain.properties),
-    (eligible.without_unasked_pfs, explain.pfs),
-    (eligible.without_unasked_vdpa, explain.vdpa),
-    (eligible.without_unasked_remote_managed, explain.remote_managed),
-    (eligible.without_others_drives, explain.others_drives),
-    (eligible.left_over, explain.taken),
-    (eligible.among_allowed, explain.allowed),
-    (eligible.of_providers, explain.providers),
-    (eligible.without_conflicting_pfs, explain.dependency),
-    (eligible.by_numa_policy, explain.numa),
-)
-
-
-_Tier = Callable[[Candidate], tuple[int, ...]]
-
-
-def _tiers(
-    situation: FitContext, stock: _RemainingDevices, later: Sequence[PciRequest], providers: ProviderChoice
-) -> _Tier:
-    """Return the sort key that outranks the closeness of devices to each other.
-
-    It prefers devices on the guest's NUMA nodes, then those that no later request needs, then those that block the
-    fewest relatives needed later, then those with the fewest tags.
-    """
-
-    def rivals(pool: Pool) -> int:
-        """Count the later requests that could use the pool."""
-        return sum(eligible.could_serve(pool, request) and providers.allows(request, pool.rp_uuid) for request in later)
-
-    def tier(candidate: Candidate) -> tuple[int, ...]:
-        blocked_for_later = (
-            sum(rivals(stock.all[at].pool) * stock.left[at] for at in stock.relatives(candidate.pool)) if later else 0
-        )
-        return (
-            eligible.is_far(situation, candidate),
-            rivals(candidate.pool),
-            blocked_for_later,
-            tag_count(candidate.pool),
-        )
-
-    return tier
-
-
-def _serve(situation: FitContext, stock: _RemainingDevices, tier: _Tier) -> list[Candidate] | Refusal:
-    """Select the devices of one request, as candidates with the number to take."""
-    kept = _eligible_candidates(situation, stock.all)
-    if isinstance(kept, Refusal):
-        return kept
-    left = ((candidate.pool, stock.left[candidate.index]) for candidate in stock.all)
-    return choose(kept, situation.request.count, tier, left)
-
-
-def _eligible_candidates(situation: FitContext, candidates: Candidates) -> Candidates | Refusal:
-    """Return the eligible devices, or a refusal if there are fewer than requested."""
-    count = situation.request.count
-    if count < 1:
-        return Refusal(reasons=(explain.bad_count(situation.request),))
-    earlier: list[Reason] = []
-    before = total(candidates)
-    for keep, why in STEPS:
-        kept = keep(situation, candidates)
-        if kept is candidates:
-            continue
-        after = total(kept)
-        if after < count:
-            return Refusal(reasons=(why(situation, candidates, kept), *earlier))
-        # Do not report devices of other kinds: every host has some, and they would hide the real reason.
-        if after < before and keep is not eligible.with_properties:
-            earlier.append(why(situation, candidates, kept))
-        candidates, before = kept, after
-    return candidates
-
-
-def _providers_of(request: PciRequest, providers: ProviderChoice | None) -> tuple[str, ...]:
-    """Return the providers chosen for the request. Ports are not tracked in Placement, so they have none."""
-    chosen = ProviderChoice() if providers is None or request.from_port else providers
-    return chosen.by_request.get(request.request_id, ())

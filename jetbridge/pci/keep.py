@@ -8,9 +8,9 @@ from dataclasses import replace
 from typing import Protocol, TypeVar
 
 from jetbridge.pci.choice import Choice, Refusal
-from jetbridge.pci.choose import distance
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.pool import Pool, pool_key
+from jetbridge.pci.proximity import distance
 
 Owned = Mapping[Hashable, int]
 """The number of the server's devices in each pool, by ``pool_key``."""

@@ -1,10 +1,11 @@
-"""Finds the pools that a server's requests could use, for weighing hosts and ordering NUMA nodes."""
+"""Finds the pools that a server's requests could use."""
 
 from __future__ import annotations
 
 from collections.abc import Hashable, Sequence
+from operator import attrgetter
 
-from jetbridge.pci.eligible import could_serve
+from jetbridge.pci.eligible import POOL_ATTRIBUTES, could_serve
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import PciRequest, ProviderChoice
 
@@ -15,23 +16,17 @@ class PoolMatcher:
     def __init__(self, requests: Sequence[PciRequest], providers: ProviderChoice | None = None) -> None:
         self._requests = tuple(requests)
         self._providers = providers or ProviderChoice()
+        named = {name for request in requests for properties in request.spec for name in properties}
+        self._attributes = attrgetter("dev_type", "kept_for", *(named & POOL_ATTRIBUTES))
+        self._is_restricted = bool(self._providers.by_request or self._providers.allowed)
         self._known: dict[Hashable, frozenset[int]] = {}
 
     def users(self, pool: Pool) -> frozenset[int]:
         """Return the indexes of the requests that match the pool and may use its provider, ignoring NUMA policies."""
-        kind = (
-            pool.vendor_id,
-            pool.product_id,
-            pool.dev_type,
-            frozenset(pool.tags.items()),
-            pool.parent_ifname,
-            pool.rp_uuid,
-            pool.kept_for,
-        )
-        if kind not in self._known:
-            self._known[kind] = frozenset(
-                index
-                for index, request in enumerate(self._requests)
-                if could_serve(pool, request) and self._providers.allows(request, pool.rp_uuid)
-            )
-        return self._known[kind]
+        kind = self._attributes(pool), frozenset(pool.tags.items())
+        if (users := self._known.get(kind)) is None:
+            users = frozenset(index for index, request in enumerate(self._requests) if could_serve(pool, request))
+            self._known[kind] = users
+        if self._is_restricted:
+            return frozenset(index for index in users if self._providers.allows(self._requests[index], pool.rp_uuid))
+        return users

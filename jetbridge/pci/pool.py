@@ -15,7 +15,7 @@ from jetbridge.pci.wiring import Wiring
 
 
 class Level(enum.Enum):
-    """Kinds of groups of devices, see ``pci/choose.py``."""
+    """Kinds of groups of devices, see ``pci/proximity.py``."""
 
     FABRIC = enum.auto()  # NVLink or the like
     NODE = enum.auto()

@@ -73,10 +73,13 @@ class ProviderChoice:
     allowed: Mapping[str, frozenset[str]] = field(default_factory=dict)
     apart: bool = False
 
+    def chosen_for(self, request: PciRequest) -> tuple[str, ...]:
+        """Return the providers chosen for the request. Ports are not tracked in Placement, so they have none."""
+        return () if request.from_port else self.by_request.get(request.request_id, ())
+
     def allows(self, request: PciRequest, provider: str | None) -> bool:
         """Whether a device of that provider may be chosen for the request."""
-        chosen = None if request.from_port else self.by_request.get(request.request_id)
-        if chosen:
+        if chosen := self.chosen_for(request):
             return provider in chosen
         return request.request_id not in self.allowed or provider in self.allowed[request.request_id]
 

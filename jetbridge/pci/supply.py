@@ -1,72 +1,45 @@
-"""Computes an upper bound on the devices available to several requests together.
+"""Detects that requests for PFs and requests for VFs together need more cards than exist.
 
-A card is assigned either ``whole`` or as VFs (``parts``). A pool's ``users`` are the indexes of the requests it can serve.
+A matching cannot see that, because it counts a PF and its VFs separately. Indexes and masks are those of
+``pci/matching.py``.
 """
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Collection, Sequence
-
-from jetbridge.pci.device import VIRTUAL
-from jetbridge.pci.eligible import AffinityCells, nodes_for
-from jetbridge.pci.matcher import PoolMatcher
-from jetbridge.pci.pool import Pool
-from jetbridge.pci.request import PciRequest, ProviderChoice
+from jetbridge.pci.matching import Matching, members
+from jetbridge.pci.rules import Layout
 
 
 class Supply:
-    """The devices of one host that the requests could use. ``cells`` is None if no NUMA policy applies."""
+    """Sums the demands that can use the VFs of a wanted PF (``parts``), and the other demands for such PFs (``cards``)."""
 
-    def __init__(
-        self,
-        pools: Sequence[Pool],
-        requests: Sequence[PciRequest],
-        cells: AffinityCells | None,
-        providers: ProviderChoice,
-    ) -> None:
-        self._counts = [request.count for request in requests]
-        nodes = [None if cells is None else nodes_for(request.policy, cells) for request in requests]
-        matcher = PoolMatcher(requests, providers)
-        requests_by_pool = [
-            (
-                pool,
-                {
-                    index
-                    for index in matcher.users(pool)
-                    if (allowed_nodes := nodes[index]) is None or pool.numa_node in allowed_nodes
-                },
-            )
-            for pool in pools
-        ]
-        self._usable_pools = [(pool, users) for pool, users in requests_by_pool if users]
-        vf_requests = {index for pool, users in self._usable_pools if pool.dev_type in VIRTUAL for index in users}
-        self._whole_card_requests = set(range(len(requests))) - vf_requests
-        parts = Counter[str]()
-        for pool, _ in self._usable_pools:
-            parts[pool.address] += pool.count if pool.dev_type in VIRTUAL else 0
-        self._max_vfs_per_card = max(parts.values(), default=0)
+    def __init__(self, layout: Layout, matching: Matching) -> None:
+        users = [set(demands) for demands in matching.users]
+        vfs_by_pool = (list(members(layout.vfs_of(pool))) for pool in layout.pools)
+        self._vfs = {pf: vfs for pf, vfs in enumerate(vfs_by_pool) if vfs and users[pf]}
+        all_vfs = {number for vfs in self._vfs.values() for number in vfs}
+        for_parts = set[int]().union(*map(users.__getitem__, all_vfs))
+        for_cards = set[int]().union(*map(users.__getitem__, self._vfs)) - for_parts
 
-    def is_short_of(self, chosen: Collection[int]) -> bool:
-        """Return whether the requests at these positions certainly cannot all be served.
+        def total(demands: set[int]) -> int:
+            return sum(matching.wanted[demand] for demand in demands)
 
-        Demand and supply are compared twice: with a whole card weighted as one device, and as the largest number of VFs
-        on any card.
-        """
-        return any(
-            self._weighted_supply(chosen, weight) < self._weighted_demand(chosen, weight)
-            for weight in {1, self._max_vfs_per_card}
-        )
+        self._parts_wanted = total(for_parts)
+        self._cards_wanted = total(for_cards)
+        self._parts = [min(size, total(some & for_parts)) for size, some in zip(matching.sizes, users, strict=True)]
+        self._cards = [min(size, total(some & for_cards)) for size, some in zip(matching.sizes, users, strict=True)]
+        self._outer_pools = set(range(len(users))) - all_vfs
 
-    def _weighted_demand(self, chosen: Collection[int], weight: int) -> int:
-        return sum(self._counts[index] * (weight if index in self._whole_card_requests else 1) for index in chosen)
-
-    def _weighted_supply(self, chosen: Collection[int], weight: int) -> int:
-        """Sum the weighted supply, counting each card either whole or as VFs, whichever is more."""
-        whole, parts = Counter[str](), Counter[str]()
-        for pool, users in self._usable_pools:
-            requesters = users.intersection(chosen)
-            if requesters:
-                counts = parts if pool.dev_type in VIRTUAL else whole
-                counts[pool.address] += pool.count * (1 if requesters.isdisjoint(self._whole_card_requests) else weight)
-        return sum((whole | parts).values())  # the maximum per card
+    def is_short(self, banned: int) -> bool:
+        """Return whether too few parts remain, even if the whole cards are those that cost the fewest."""
+        parts = list(self._parts)
+        cards = list(self._cards)
+        for number in members(banned):
+            parts[number] = cards[number] = 0
+        for pf, vfs in self._vfs.items():
+            parts[pf] = max(parts[pf], sum(map(parts.__getitem__, vfs)))
+        costs: list[int] = []
+        for number in self._outer_pools:
+            costs += [parts[number] if number in self._vfs else 0] * cards[number]
+        cheapest = sorted(costs)[: self._cards_wanted]
+        return sum(map(parts.__getitem__, self._outer_pools)) - sum(cheapest) < self._parts_wanted

@@ -28,14 +28,6 @@
   changes: [break -> continue]
   reason: it saves the work; nothing does better than no harm at all
 - file: jetbridge/numa/fit.py
-  line: "MAX_TRIES = 1024"
-  changes: [1024 -> 1025]
-  reason: nothing depends on exactly how much is tried before one gives up
-- file: jetbridge/numa/fit.py
-  line: "MAX_COMPARED = 56"
-  changes: [56 -> 57]
-  reason: there are 57 ways only for 56 cells on 57
-- file: jetbridge/numa/fit.py
   line: "for guest_cell, (host_cell, plan) in zip(guest.cells, pairs, strict=True):"
   changes: [True -> False]
   reason: a placement has one host cell per guest cell
@@ -62,10 +54,6 @@
 - file: jetbridge/numa/search.py
   line: "MAX_CHECKS = 100_000"
   changes: [100000 -> 100001]
-  reason: nothing depends on exactly how much is tried before one gives up
-- file: jetbridge/numa/search.py
-  line: "max_ways = min(MAX_WAYS, MAX_CHECKS // max(1, len(demands)))"
-  changes: [min -> max, FloorDiv -> Mult, 1 -> 2]
   reason: nothing depends on exactly how much is tried before one gives up
 - file: jetbridge/numa/search.py
   line: "and (not rest or not demands or any(map(can_complete, extensions(placed, plain.classes))))"
@@ -96,14 +84,6 @@
   changes: [100 -> 101]
   reason: more sums only end the search sooner
 - file: jetbridge/numa/devices.py
-  line: "self.orders = min(factorial(len(requests)), MAX_ORDERS)"
-  changes: [min -> max]
-  reason: nothing depends on exactly how much is tried before one gives up
-- file: jetbridge/numa/devices.py
-  line: "for found, users in zip(worth, supply.users, strict=True):"
-  changes: [True -> False]
-  reason: there are three of both
-- file: jetbridge/numa/devices.py
   line: "groups.setdefault(tuple(at in users for supply in supplies for users in supply.users), []).append(at)"
   changes: [In -> NotIn]
   reason: the same requests are of one team
@@ -119,43 +99,35 @@
   line: "yield {at: 1 if at in as_vfs else weight for at in members}"
   changes: [1 -> 2]
   reason: which sums are made decides only how soon the search ends
-- file: jetbridge/pci/supply.py
-  line: "self._max_vfs_per_card = max(parts.values(), default=0)"
-  changes: [0 -> 1]
-  reason: without devices nobody gets any, whatever one weighs
-- file: jetbridge/pci/supply.py
-  line: "counts = parts if pool.dev_type in VIRTUAL else whole"
-  changes: [In -> NotIn]
-  reason: the two change names, and the greater counts
 - file: jetbridge/mdev/capacity.py
   line: "idle=0,"
   changes: [0 -> 1]
   reason: counted once the share is there, two lines below
-- file: jetbridge/pci/choose.py
+- file: jetbridge/pci/proximity.py
   line: "_STEP = 2**40"
   changes: [2 -> 3, 40 -> 41]
   reason: every step that is greater than the number of devices does
-- file: jetbridge/pci/choose.py
+- file: jetbridge/pci/proximity.py
   line: "_SAME_GROUP_DISCOUNT = {Level.FABRIC: _STEP**10, Level.NODE: _STEP**9, Level.SWITCH: _STEP**8, Level.CARD: _STEP**6}"
   changes: [10 -> 11]
   reason: the highest price may be higher still
-- file: jetbridge/pci/choose.py
+- file: jetbridge/pci/proximity.py
   line: "if missing < total(tiers[key]):"
   changes: [Lt -> LtE]
   reason: it saves the work; there is one way to take them all
-- file: jetbridge/pci/choose.py
+- file: jetbridge/pci/proximity.py
   line: "break"
   changes: [break -> continue]
   reason: it saves the work; nothing is missing any more
-- file: jetbridge/pci/choose.py
+- file: jetbridge/pci/proximity.py
   line: "largest_first = sorted(groups.items(), key=lambda group: 1 if group[0] is None else -prices.free[level, group[0]])"
   changes: [0 -> 1, 1 -> 2]
   reason: no group has fewer free devices than what is of none, and any number above 0 is last
-- file: jetbridge/pci/choose.py
+- file: jetbridge/pci/proximity.py
   line: "_REUSE_DISCOUNT = 1"
   changes: [1 -> 2]
   reason: nothing costs less than the lowest price, so that it is only compared with itself
-- file: jetbridge/pci/choose.py
+- file: jetbridge/pci/proximity.py
   line: "if count > 0:"
   changes: [Gt -> GtE]
   reason: none of a tier is picked when none is wanted
@@ -168,14 +140,6 @@
   changes: ["filter device_counts[cell.id] dropped"]
   reason: cells that have none of the devices come last, and get the same ones of other cells
 - file: jetbridge/pci/fit.py
-  line: "MAX_ORDERS = 24"
-  changes: [24 -> 25]
-  reason: nothing depends on exactly how many orders are tried before one gives up
-- file: jetbridge/pci/fit.py
-  line: "if supply.is_short_of(order[: last.served + 1]):"
-  changes: [Add -> Sub, 1 -> 2]
-  reason: it ends trying in vain a little sooner or later
-- file: jetbridge/pci/fit.py
   line: "if pool.dev_type not in VIRTUAL and not pool.wiring and eligible.could_serve(pool, request)"
   changes: [NotIn -> In]
   reason: of a card that could be given whole and in parts the parts are kept, so that enough of them are enough, too
@@ -184,17 +148,9 @@
   changes: [returns None, 0 -> 1]
   reason: the longer way gives the same answer
 - file: jetbridge/pci/fit.py
-  line: "while last.served and len(tried) < MAX_ORDERS:"
-  changes: [Lt -> LtE]
-  reason: more orders are tried, in vain or one more
-- file: jetbridge/pci/fit.py
   line: "takes |= {request.request_id: (device,) for request, device in zip(team, devices, strict=True)}"
   changes: [True -> False]
   reason: a team gets as many devices as it has members
-- file: jetbridge/pci/fit.py
-  line: "sum(rivals(stock.all[at].pool) * stock.left[at] for at in stock.relatives(candidate.pool)) if later else 0"
-  changes: [0 -> 1]
-  reason: it is the same for all devices, and they are only compared with each other
 - file: jetbridge/pci/iommu.py
   line: 'if member != address and member in reports and not reports[member].get("class", "").startswith(_BRIDGE_CLASSES)'
   changes: ["'' -> 'x'"]

@@ -275,3 +275,8 @@ def test_a_server_has_one_claim():
     with pytest.raises(JetbridgeError, match="train already has a claim"):
         host.claim("train", gpus(1))
     assert host.claims["train"].devices == ()
+
+
+def test_a_billion_vcpus_are_refused_before_any_is_listed():
+    with pytest.raises(JetbridgeError, match="vcpus=1000000000: a guest has 4096 at most"):
+        describe_host().fit(Flavor(10**9, 1024))

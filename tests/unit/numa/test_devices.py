@@ -1,4 +1,4 @@
-"""The device summary for the NUMA search: interchangeable nodes, and the demands used for pruning.
+"""The device summary for the NUMA search: the demands used for pruning.
 
 A ``Demand`` is a lower bound on the devices that the chosen NUMA nodes must supply. Its arguments are the required count,
 the supply of each node, and the extra supply of each node's socket.
@@ -69,24 +69,6 @@ def test_demands_of_requests_with_different_policies_are_summed() -> None:
 def test_only_devices_that_placement_allows_count() -> None:
     allowed = ProviderChoice(allowed={"r-t4": frozenset({"rp3"})})
     assert devices({**T4, "policy": "required"}, providers=allowed).demands(CELLS) == [Demand(3, (0, 0, 1, 0))]
-
-
-def test_nodes_with_equal_device_counts_have_equal_fingerprints() -> None:
-    none, card, first, second = devices(T4).fingerprints([CELLS[3], *CELLS[:3]])
-    assert none == card == ()
-    assert first == second != ()
-
-
-def test_nodes_with_different_chosen_providers_have_different_fingerprints() -> None:
-    chosen = ProviderChoice(by_request={"r-t4": ("rp2", "rp3")})
-    _, first, second, _ = devices({**T4, "count": 2}, providers=chosen).fingerprints(CELLS)
-    assert first != second
-
-
-def test_only_nodes_without_devices_are_equivalent_when_order_matters() -> None:
-    assert devices(VF, PF).fingerprints(CELLS) == [0, None, None, None]
-    any_gpu = {"alias": "any", "want": [{"vendor_id": "10de"}], "policy": "preferred"}
-    assert devices({**T4, "policy": "required"}, any_gpu).fingerprints(CELLS) == [None, 1, 2, None]
 
 
 @pytest.mark.parametrize(("fabrics", "matters"), [("aabb", True), ("aa..", True), ("aaaa", False), ("....", False)])

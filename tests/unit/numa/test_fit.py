@@ -301,37 +301,34 @@ def product_request(letters: str, policy: str, name: str, dev_type: str | None =
 # Node 2 has the device that request FAR requires, but no CPU, so nothing fits. If the fit depends only on device
 # counts, the refusal names all usable nodes. Otherwise it names those of the first placement tried.
 UNREACHABLE_REQUEST = product_request("f", "required", "FAR")
-ORDER_CASES: dict[str, tuple[list[Pool], list[PciRequest], str]] = {
-    "one request": ([], [], "0, 1"),
+OTHER_REQUESTS: dict[str, tuple[list[Pool], list[PciRequest], str]] = {
+    "one request": (
+        [],
+        [],
+    ),
     "requests that share all": (
         [product_pool("a", 0, 1), product_pool("a", 0, 2)],
         [product_request("a", "preferred", "A"), product_request("a", "preferred", "B")],
-        "0, 1",
     ),
     "requests that share none": (
         [product_pool("a", 0, 1), product_pool("b", 0, 2)],
         [product_request("a", "preferred", "A"), product_request("b", "legacy", "B")],
-        "0, 1",
     ),
     "requests that share some": (
         [product_pool("a", 0, 1), product_pool("b", 0, 2)],
         [product_request("ab", "preferred", "A"), product_request("b", "preferred", "B")],
-        "0",
     ),
     "requests that share all under other policies": (
         [product_pool("a", 0, 1), product_pool("a", 0, 2)],
         [product_request("a", "preferred", "A"), product_request("a", "legacy", "B")],
-        "0",
     ),
     "VFs alone": (
         [product_pool("a", 0, 1, DeviceType.VF, 2)],
         [product_request("a", "preferred", "A")],
-        "0, 1",
     ),
     "PFs alone": (
         [product_pool("a", 0, 1, DeviceType.PF)],
         [product_request("a", "preferred", "A", "type-PF")],
-        "0, 1",
     ),
     "the PF and a VF of one card": (
         [
@@ -340,24 +337,22 @@ ORDER_CASES: dict[str, tuple[list[Pool], list[PciRequest], str]] = {
             product_pool("b", 0, 2, DeviceType.PF),
         ],
         [product_request("a", "preferred", "A"), product_request("b", "preferred", "B", "type-PF")],
-        "0",
     ),
     "the PF of one card and VFs of another": (
         [product_pool("a", 0, 1, DeviceType.VF, 2), product_pool("b", 0, 2, DeviceType.PF)],
         [product_request("a", "preferred", "A"), product_request("b", "preferred", "B", "type-PF")],
-        "0, 1",
     ),
 }
 
 
-@pytest.mark.parametrize("name", ORDER_CASES)
-def test_refusal_names_all_usable_nodes_only_when_order_does_not_matter(name: str) -> None:
-    pools, requests, nodes = ORDER_CASES[name]
+@pytest.mark.parametrize("name", OTHER_REQUESTS)
+def test_refusal_names_all_usable_nodes_whatever_the_other_requests(name: str) -> None:
+    pools, requests = OTHER_REQUESTS[name]
     cells = host(host_cell(0, shared=1), host_cell(1, shared=1), host_cell(2))
     result = fit_server(cells, guest(shared=1), [*pools, product_pool("f", 2, 9)], [*requests, UNREACHABLE_REQUEST])
     assert isinstance(result, Refusal)
     text = "1 device matches, on NUMA node 2, but policy required allows only the guest's NUMA node"
-    assert result.reasons[0].text == f"{text} {nodes}: 0 left"
+    assert result.reasons[0].text == f"{text} 0, 1: 0 left"
 
 
 def test_host_node_that_fits_only_one_guest_node_is_still_used() -> None:

@@ -14,6 +14,7 @@ from jetbridge.pci.device import DeviceType
 from jetbridge.pci.fit import Refusal
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest
+from jetbridge.pci.wiring import Wiring
 from jetbridge.reasons import Reason
 from tests.unit.numa.build import gpu, gpu_request, guest, host, host_cell, host_cells, refusal_rules
 
@@ -128,7 +129,7 @@ def test_competing_requests_are_decided_with_bounded_work(name: str) -> None:
     pools, requests, expected = COMPETING_REQUEST_CASES[name]
     result = fit_within_call_limit(SIXTEEN_NODE_HOST, guest(4, dedicated=4), pools, requests)
     if expected is None:
-        assert refusal_rules(result)[0] in ("pci.numa", "pci.taken")
+        assert refusal_rules(result)[0] in ("pci.numa", "pci.taken", "pci.dependency")
     else:
         assert host_cells(result) == expected
 
@@ -182,7 +183,7 @@ def test_devices_near_several_sockets_are_found_with_bounded_work(name: str) -> 
         assert host_cells(result) == expected
 
 
-def test_search_that_reaches_its_bound_is_reported() -> None:
+def test_requests_that_fit_on_no_nodes_are_refused_without_trying_placements() -> None:
     """With both PFs assigned, six devices remain for a demand of seven. No summed demand detects that."""
     cells = host(*(host_cell(number, dedicated=4, socket=0) for number in range(16)))
     products = {
@@ -211,7 +212,20 @@ def test_search_that_reaches_its_bound_is_reported() -> None:
         PciRequest("id-of-A100", 3, ({"product_id": "20b0"},), "A100", numa_policy=NumaPolicy.PREFERRED),
         PciRequest("id-of-T4", 1, ({"product_id": "1eb8"}, {"product_id": "101e"}), "T4"),
     ]
-    result = fit_server(cells, guest(7, dedicated=4), pools, requests)
+    assert refusal_rules(fit_within_call_limit(cells, guest(7, dedicated=4), pools, requests))[0] == "pci.taken"
+
+
+def test_search_that_reaches_its_bound_is_reported() -> None:
+    """Each node has a T4 and an A100, and each T4 needs the next node's A100. No four nodes have four such pairs."""
+    pools = []
+    for node in range(16):
+        t4, a100 = gpu(node, f"0000:{node + 1:02x}:00.0"), gpu((node + 1) % 16, f"0000:{node + 1:02x}:01.0", "20b0")
+        pools += [
+            replace(t4, wiring=Wiring(t4.address, needs=(a100.address,))),
+            replace(a100, wiring=Wiring(t4.address)),
+        ]
+    requests = [required_request(4, "T4", product_id="1eb8"), required_request(4, "A100", product_id="20b0")]
+    result = fit_server(SIXTEEN_NODE_HOST, guest(4, dedicated=4), pools, requests)
     reason = Reason(
         "numa.search",
         "no placement was found before the search reached its bound",

@@ -178,7 +178,7 @@ class _Prices:
 def _pick(candidates: Candidates, count: int, prices: _Prices) -> list[Candidate]:
     levels = _nesting_order([candidate.pool.places for candidate in candidates])
     _, parts = _options(candidates, count, levels, prices)[count]
-    return [candidate for members, taken in parts for candidate in _take_first(members, taken)]
+    return [candidate for members, taken in parts for candidate in take_first(members, taken)]
 
 
 def _options(candidates: Candidates, limit: int, levels: Sequence[Level], prices: _Prices) -> list[_Option]:
@@ -237,7 +237,7 @@ def _within(places: Sequence[Mapping[Level, str]], inner: Level, outer: Level) -
     return len(pairs) == len({name for name, _ in pairs})
 
 
-def _take_first(candidates: Candidates, count: int) -> list[Candidate]:
+def take_first(candidates: Candidates, count: int) -> list[Candidate]:
     taken: list[Candidate] = []
     for candidate in candidates:
         if count > 0:

@@ -12,10 +12,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from jetbridge.pci.choose import Distance, broken, described, distance
 from jetbridge.pci.device import DeviceType, PciDevice, Status
 from jetbridge.pci.fit import AffinityCells, Choice, PoolPick, effect, explained, fit, pick_devices
 from jetbridge.pci.pool import Group, Level, pools_of
+from jetbridge.pci.proximity import Distance, broken, described, distance
 from jetbridge.pci.request import NumaPolicy, PciRequest
 from tests.unit.pci.build import device, pool, request
 
