@@ -148,18 +148,24 @@ def with_advice(
     if server.host is not None or server.deleted or fault.message.startswith(restores.REASON):
         return fault
     with services.database.read() as conn:
-        stored, spec = verdicts.of_server(conn, server.uuid), request_specs.get(conn, server.uuid)
-    last_attempt = [each.group for each in stored if each.attempt == stored[-1].attempt]
-    rules = [group.reason.rule for group in last_attempt if group.reason]
-    if not rules or any(each.passed for each in last_attempt):
-        return fault
-    with services.database.read() as conn:
+        if not (rules := _refusing_rules(conn, server)):
+            return fault
+        spec = request_specs.get(conn, server.uuid)
         rivals = competitors.find(conn, context, spec, rules)
     remedies = _try(services, context, spec, (), rivals) if _is_contested(rivals, rules) else _UNTRIED
     again = f"delete this server and create it with `--hint {WAIT_HINT}={{duration}}`"
     how_to_wait = None if server.launched_at else again
     text = advice(services, context, spec, rules, remedies, user_name, how_to_wait).text
     return replace(fault, message=f"{fault.whole_message.rstrip('.')}. {text}" if text else fault.whole_message)
+
+
+def _refusing_rules(conn: Connection, server: Server) -> list[str]:
+    """Return the rules of the last attempt to schedule the server, or none if a host has passed."""
+    stored = verdicts.of_server(conn, server.uuid)
+    groups = [verdict.group for verdict in stored if verdict.attempt == stored[-1].attempt]
+    if any(group.passed for group in groups):
+        return []
+    return [group.reason.rule for group in groups if group.reason]
 
 
 def _try(
