@@ -124,6 +124,7 @@ nav:
       - reference/policy.md
       - reference/errors.md
       - reference/finding-codes.md
+      - reference/problems.md
       - reference/database.md
       - reference/database-columns.md
       - reference/performance.md

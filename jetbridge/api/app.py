@@ -17,6 +17,7 @@ from jetbridge.api.compute import routes as compute_routes
 from jetbridge.api.console import routes as console
 from jetbridge.api.console.site import ConsoleSite
 from jetbridge.api.console_proxy import ConsoleProxy
+from jetbridge.api.health.problems import Health
 from jetbridge.api.identity import credentials, forwarding
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
@@ -238,8 +239,9 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     app = _application()
     app.state.services = services
     app.state.accelerators = services.accelerators
-    app.state.scraper = metrics.Scraper(services)
     authenticator = authenticator or Authenticator.from_settings(services.settings)
+    app.state.health = Health(services, authenticator)
+    app.state.scraper = metrics.Scraper(app.state.health)
     authenticator.tokens = StoredTokens(
         services.database, lambda conn, user: objects.TOKENS.admit(conn, services.settings, user)
     )

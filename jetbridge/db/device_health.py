@@ -2,32 +2,42 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
+from typing import Any
 
 import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
+from jetbridge.db.batches import LookupQuery
 from jetbridge.db.kinds import IS_SUSPECT, KINDS
 from jetbridge.db.tables import compute_nodes, device_health
 from jetbridge.pci.health import HealthRecord, suspect
 from jetbridge.pci.problem import Problem, held_by_other_guest, problem_from_text
 
 _OF_NODE = sa.select(device_health).where(device_health.c.compute_node_id == sa.bindparam("node"))
+_OF_HOSTS = LookupQuery(
+    sa.select(device_health, compute_nodes.c.host).where(
+        compute_nodes.c.id == device_health.c.compute_node_id, compute_nodes.c.deleted == 0
+    ),
+    compute_nodes.c.host,
+)
 
 
 def of_node(conn: Connection, node_id: int) -> dict[str, HealthRecord]:
-    return {
-        row.address: HealthRecord(
-            row.ids,
-            row.serial,
-            row.fatal_errors,
-            problem_from_text(row.hold),
-            problem_from_text(row.problem),
-            row.start_error,
-            row.unproven_for,
-        )
-        for row in conn.execute(_OF_NODE, {"node": node_id})
-    }
+    return {row.address: _record(row) for row in conn.execute(_OF_NODE, {"node": node_id})}
+
+
+def of_hosts(conn: Connection, hosts: Collection[str]) -> dict[str, dict[str, HealthRecord]]:
+    """Return the records by host and address. A host that was removed has none."""
+    records: dict[str, dict[str, HealthRecord]] = {host: {} for host in hosts}
+    for row in _OF_HOSTS.among(conn, sorted(hosts)):
+        records[row.host][row.address] = _record(row)
+    return records
+
+
+def _record(row: sa.Row[Any]) -> HealthRecord:
+    hold, problem = problem_from_text(row.hold), problem_from_text(row.problem)
+    return HealthRecord(row.ids, row.serial, row.fatal_errors, hold, problem, row.start_error, row.unproven_for)
 
 
 def problems(conn: Connection, node_id: int) -> dict[str, Problem]:

@@ -24,9 +24,6 @@ from jetbridge.db.tables.servers import NOT_DELETED
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.volume import VolumeStatus
 
-NAMED_HOSTS = 20
-"""How many of the hosts that are down are listed."""
-
 _n, _s, _d, _r = compute_nodes.c, services.c, pci_devices.c, provider_reports.c
 
 
@@ -79,7 +76,7 @@ def read(conn: Connection, heartbeat_cutoff: datetime) -> FleetHealth:
         helper_problems=dict(conn.execute(helper_problems.order_by(_n.id)).all()),
         network_problems=dict(conn.execute(network_problems.order_by(_n.id)).all()),
         replaced_code=dict(conn.execute(replaced_code.order_by(_n.id)).all()),
-        down_hosts=down_hosts(conn, heartbeat_cutoff, NAMED_HOSTS) if up < hosts else [],
+        down_hosts=down_hosts(conn, heartbeat_cutoff) if up < hosts else [],
     )
 
 

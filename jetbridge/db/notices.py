@@ -99,6 +99,11 @@ def newest_for_admins(conn: Connection, subject: str) -> Notice | None:
     return _notice(row) if row else None
 
 
+def for_admins(conn: Connection, kind: Kind, since: datetime) -> list[Notice]:
+    query = sa.select(notices).where(_FOR_ADMINS, _n.kind == kind.value, _n.created_at >= since).order_by(_n.id)
+    return [_notice(row) for row in conn.execute(query)]
+
+
 def open_outages(conn: Connection, server_uuid: str | None = None) -> list[Notice]:
     """Return the notices that a server's host is down, whose end has not been recorded."""
     query = sa.select(notices).where(_IS_OPEN_OUTAGE).order_by(_n.id)

@@ -66,6 +66,13 @@ def problems(conn: Connection, node_id: int | None = None) -> list[tuple[str, st
     ]
 
 
+def kept_for_projects(conn: Connection) -> set[tuple[str, str]]:
+    """Return host and address of the drives that only their last project gets."""
+    is_kept = _t.clearance == Clearance.PROJECT.value, _t.project_id.is_not(None)
+    query = sa.select(_n.host, _t.address).where(_n.id == _t.compute_node_id, *is_kept)
+    return {(row.host, row.address) for row in conn.execute(query)}
+
+
 def change(conn: Connection, node_id: int, *, save: Collection[Use] = (), drop: Collection[str] = ()) -> None:
     """Save records, drop those of clean functions, and update the conditions that follow from them."""
     if not (save or drop):

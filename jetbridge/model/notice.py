@@ -64,8 +64,38 @@ class Kind(enum.StrEnum):
     RESERVATION_UNUSED = "reservation_unused"
     DEVICES_KEPT = "devices_kept"
     GPU_IDLE = "gpu_idle"
+    SERVICE_DOWN = "service_down"
+    PLACEMENT_DOWN = "placement_down"
+    AGENT_REFUSED = "agent_refused"
+    HOST_DUPLICATED = "host_duplicated"
+    DISCOVERY_FAILING = "discovery_failing"
+    HELPER_FAILING = "helper_failing"
+    REPORT_FAILING = "report_failing"
+    GUESTS_CUT_OFF = "guests_cut_off"
+    SERVERS_PAUSED = "servers_paused"
+    DRAIN_FAILED = "drain_failed"
+    HOST_NOT_CONNECTED = "host_not_connected"
+    HOST_SUSPECT = "host_suspect"
+    CARD_UNUSABLE = "card_unusable"
+    CARD_SUSPECT = "card_suspect"
+    CARD_UNCLEANED = "card_uncleaned"
+    BACKUP_DAMAGED = "backup_damaged"
+    FLAVOR_UNUSABLE = "flavor_unusable"
+    RECORDS_DIFFER = "records_differ"
+    DISKS_UNRECORDED = "disks_unrecorded"
+    SETTING_IGNORED = "setting_ignored"
+    VERSION_DIFFERS = "version_differs"
+    RESTART_DUE = "restart_due"
     INHERITED = "inherited"
     RESOLVED = "resolved"
+    # These are listed for admins, without a notice.
+    BACKUP_NOT_SET_UP = "backup_not_set_up"
+    FLAVORS_LEAVE_GPUS = "flavors_leave_gpus"
+    SERVERS_FAILED = "servers_failed"
+    HOST_DISABLED = "host_disabled"
+    HOST_REVOKED = "host_revoked"
+    CARD_DISABLED = "card_disabled"
+    DRIVE_KEPT = "drive_kept"
 
 
 OF_SERVERS = (
@@ -105,22 +135,7 @@ NEWS_FOR = timedelta(days=3)
 MIN_LEAD, MAX_LEAD = timedelta(minutes=5), timedelta(hours=1)
 """A warning precedes its stop by a quarter of the turn, within these bounds."""
 
-FAULT_CHECK_SECONDS = {
-    Kind.HOST_DOWN: 60,
-    Kind.CARD_QUARANTINED: 60,
-    Kind.CARD_LOST: 60,
-    Kind.CHANNEL_FAILING: 60,
-    Kind.DISK_LOW: 60,
-    Kind.CERTIFICATE_EXPIRING: 60,
-    Kind.BACKUP_ON_OWN_DISK: 60,
-    Kind.NETWORK_UNFILTERED: 60,
-    Kind.GPUS_LEFT: 60,
-    Kind.LEFT_GPU_WANTED: 60,
-    Kind.RESERVATION_UNUSED: 60,
-    Kind.DEVICES_KEPT: 60,
-    Kind.GPU_IDLE: 60,
-    Kind.BACKUP_FAILED: 300,  # this check reads all servers
-}
+FAULT_CHECK_SECONDS = 60
 MAX_OPEN_PER_KIND = 100
 """A power cut in a large fleet gives no more notices than this."""
 FAULT_ENDS_AFTER = timedelta(minutes=30)
@@ -168,8 +183,45 @@ _TITLES = {
     Kind.RESERVATION_UNUSED: "Reservation {} is unused while others wait",
     Kind.DEVICES_KEPT: "Host {} keeps free devices idle for the queue",
     Kind.GPU_IDLE: "A free {} is idle while a request waits",
+    Kind.SERVICE_DOWN: "Service {} is down",
+    Kind.PLACEMENT_DOWN: "Placement does not respond",
+    Kind.AGENT_REFUSED: "The agent of {} is not served",
+    Kind.HOST_DUPLICATED: "A second machine has the credential of {}",
+    Kind.DISCOVERY_FAILING: "Device discovery fails on {}",
+    Kind.HELPER_FAILING: "The helper fails on {}",
+    Kind.REPORT_FAILING: "The report to Placement fails on {}",
+    Kind.GUESTS_CUT_OFF: "Guests are cut off on {}",
+    Kind.SERVERS_PAUSED: "A full disk has paused servers on {}",
+    Kind.DRAIN_FAILED: "The drain of {} has failed",
+    Kind.HOST_NOT_CONNECTED: "Host {} has not connected",
+    Kind.HOST_SUSPECT: "A start failed on {}",
+    Kind.CARD_UNUSABLE: "Card {} cannot be used",
+    Kind.CARD_SUSPECT: "Card {} is suspect",
+    Kind.CARD_UNCLEANED: "Device {} is not cleaned",
+    Kind.BACKUP_DAMAGED: "The backups are damaged",
+    Kind.FLAVOR_UNUSABLE: "A flavor can no longer start",
+    Kind.RECORDS_DIFFER: "The records of {} do not match the host",
+    Kind.DISKS_UNRECORDED: "The database has no record of some disks",
+    Kind.SETTING_IGNORED: "The setting {} has no effect",
+    Kind.VERSION_DIFFERS: "Some services run version {}",
+    Kind.RESTART_DUE: "A restart is due",
+    Kind.BACKUP_NOT_SET_UP: "No backup is set up",
+    Kind.FLAVORS_LEAVE_GPUS: "The flavors leave GPUs unused",
+    Kind.SERVERS_FAILED: "Servers have failed",
+    Kind.HOST_DISABLED: "Host {} is disabled",
+    Kind.HOST_REVOKED: "Host {} is revoked",
+    Kind.CARD_DISABLED: "Card {} is disabled",
+    Kind.DRIVE_KEPT: "Drive {} holds a project's data",
     Kind.INHERITED: "The new user {} inherits what others left",
     Kind.RESOLVED: "Resolved: {}",
+}
+_PAGES = {
+    **dict.fromkeys(OF_VOLUMES, "/ui/#/volumes"),
+    **dict.fromkeys((*OF_RESERVATIONS, Kind.RESERVATION_UNUSED), "/ui/#/queue"),
+    **dict.fromkeys((Kind.INHERITED, Kind.GPUS_LEFT, Kind.LEFT_GPU_WANTED), "/ui/#/users"),
+    **dict.fromkeys((Kind.FLAVOR_UNUSABLE, Kind.FLAVORS_LEAVE_GPUS), "/ui/#/flavors"),
+    Kind.SERVERS_FAILED: "/ui/#/servers?status=ERROR",
+    Kind.BACKUP_NOT_SET_UP: "/ui/manual/how-to/backup.md",
 }
 
 
@@ -237,22 +289,19 @@ class Notice:
 
     @property
     def path(self) -> str:
-        """The console's page about its subject."""
+        return self.page or "/ui/#/notices"
+
+    @property
+    def page(self) -> str | None:
+        """The console's page about its subject, if it has one."""
         if self.kind in (Kind.DELETED, Kind.RULES_CHANGED) or "other_ids" in self.fields:
             return "/ui/#/servers"
-        if self.kind in OF_VOLUMES:
-            return "/ui/#/volumes"
+        if self.kind in _PAGES:
+            return _PAGES[self.kind]
         if self.kind in OF_SERVERS:
             return f"/ui/#/servers/{self.subject}"
-        if self.kind in OF_RESERVATIONS:
-            return "/ui/#/queue"
-        if self.kind is Kind.RESERVATION_UNUSED:
-            return "/ui/#/queue"
-        if self.kind in (Kind.INHERITED, Kind.GPUS_LEFT, Kind.LEFT_GPU_WANTED):
-            return "/ui/#/users"
-        if host := self.fields.get("host"):
-            return f"/ui/#/hosts/{quote(host, safe='')}"
-        return "/ui/#/notices"
+        host = self.fields.get("host")
+        return f"/ui/#/hosts/{quote(host, safe='')}" if host else None
 
     def link(self, public_endpoint: str | None) -> str | None:
         return public_endpoint.rstrip("/") + self.path if public_endpoint else None

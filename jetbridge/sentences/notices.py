@@ -145,8 +145,65 @@ _LEFT = (
     " `jetbridge user reassign {user:argument}` frees the GPUs[. With `--to USER`, a colleague gets the servers{removed:if}]"
 )
 
+_BACKUP_LOG = "See `journalctl -u jetbridge-backup`"
+_FLAVOR_PROBLEM = Words("For {location}: {detail}. To fix this, {fix}")
+
 _FOR_ADMINS = {
     "fault.host_down": Words("Host {host} is down. Check the machine, and run `jetbridge doctor` on it"),
+    "fault.host_disabled": Words("Host {host} is disabled, and takes no new servers[: {detail}]"),
+    "fault.drain_failed": Words(
+        "The drain of host {host} has left servers or volumes there. Repeat it, or enable the host"
+        "[. See `jetbridge hosts drain {host:argument} --status`]"
+    ),
+    "fault.discovery_failing": Words("The devices of host {host} are unknown: {detail}"),
+    "fault.helper_failing": Words("The helper fails on host {host}: {detail}"),
+    "fault.report_failing": Words("The report of host {host} to Placement fails: {detail}"),
+    "fault.guests_cut_off": Words(
+        "The guests of host {host} are cut off: {detail}[. See `jetbridge doctor --host {host:argument}`]"
+    ),
+    "fault.agent_refused": Words("Host {host} is not served: {detail}"),
+    "fault.host_duplicated": Words(
+        "A second machine[, at {detail},] has the credential of {host} and is refused. On a clone, unmount any shared"
+        " storage, run `jetbridge uninstall --purge`, and join under a new name"
+    ),
+    "fault.host_not_connected": Words(
+        "Host {host} has joined, but has not connected yet. Run `jetbridge doctor` on it"
+    ),
+    "fault.host_revoked": Words("Host {host} is revoked[. `jetbridge hosts token {host:argument}` lets it join again]"),
+    "fault.host_suspect": Words(
+        "Host {host} is chosen last until {end:time}. Server {server} failed there, but not on another host[: {detail}]"
+    ),
+    "fault.servers_paused": Words(
+        "On host {host}, the disk is full and has paused {servers}. Free space to resume them"
+    ),
+    "fault.disks_unrecorded": Words(
+        "The database has no record of {disks}. After a restore or a lost database, run `jetbridge adopt`."
+        " Otherwise see `jetbridge disks`"
+    ),
+    "fault.records_differ": Words(
+        "The last audit of host {host} has {findings}[. Run `jetbridge audit --host {host:argument}`]"
+    ),
+    "fault.service_down": Words("Service {service} [is down. It was last seen at {at:time}|has stopped]"),
+    "fault.placement_down": Words("Placement does not respond: {detail}"),
+    "fault.version_differs": Words(
+        "Version {version}, unlike that of the API, runs in {services}. Install one version everywhere and restart"
+    ),
+    "fault.restart_due": Words(
+        "A restart is due on {machines}: an update has replaced {files}. When it suits your members, run"
+        " `systemctl restart jetbridge`, or `systemctl restart jetbridge-compute` on a further host"
+    ),
+    "fault.setting_ignored": Words(
+        "The [filter {filter} is enabled, but Jetbridge does not have it"
+        "|aggregate property {property} has no effect: enable {reader}]"
+    ),
+    "fault.servers_failed": Words("Servers that have failed: {count}. `jetbridge explain SERVER` says why"),
+    "fault.flavor_unusable": _FLAVOR_PROBLEM,
+    "fault.flavors_leave_gpus": _FLAVOR_PROBLEM,
+    "fault.card_disabled": Words("Card {address} of host {host} is not offered. {detail}"),
+    "fault.card_unusable": Words("Card {address} of host {host} cannot be used. {detail}"),
+    "fault.card_suspect": Words("Card {address} of host {host} is suspect. {detail}"),
+    "fault.card_uncleaned": Words("Device {address} of host {host} is not offered. {detail}"),
+    "fault.drive_kept": Words("Host {host} keeps a drive for one project. {detail}"),
     "fault.card_quarantined": Words("Card {address} of host {host} is quarantined. {detail}"),
     "fault.card_errors": Words(
         "Server {server} reports an error of the {gpu} at {address} of {host}: {error}."
@@ -166,9 +223,16 @@ _FOR_ADMINS = {
     "fault.certificate_expiring": Words(
         "The certificate {file} of {machine} is valid only until {at:time}. Renew it by {fix}"
     ),
-    "fault.backup_failed": Words("The nightly backup has failed: {detail}. See `jetbridge status`"),
+    "fault.backup_failed": Words(
+        "[The last {step} of the backups|The last backup of {subject}|The nightly backup] has failed: {detail}. "
+        + _BACKUP_LOG
+    ),
     "fault.backup_missed": Words(
-        "The nightly backup has not saved everything in the last {hours} hours. See `jetbridge status`"
+        "The nightly backup has not saved [{names}|everything] in the last {hours} hours. " + _BACKUP_LOG
+    ),
+    "fault.backup_damaged": Words("The backups need a repair. {detail}"),
+    "fault.backup_not_set_up": Words(
+        "No backup is set up, so a broken disk would lose its servers and volumes. See `jetbridge backups setup`"
     ),
     "fault.backup_on_own_disk": Words(
         "The repository {folder} is on the controller's own disk, and would be lost with it. Name another disk with"
@@ -199,6 +263,7 @@ _FOR_ADMINS = {
         _EARLIER + ", so the new user {user} has inherited {things}"
         "[. If this is another person, see `jetbridge user show {user:argument}`{namesake:if}]"
     ),
+    "resolved.other": Words(f"This has ended: {{title}}{_PERIOD}"),
     "resolved.gpu_idle": Words(f"No {{gpu}} is idle beside a waiting request any more{_PERIOD}"),
     "resolved.reservation_unused": Words(
         f"Nobody waits for unused devices of the reservation[ {{reservation}}] of user {{user}} any more{_PERIOD}"

@@ -16,6 +16,7 @@ from jetbridge.identity.authenticator import Authenticator
 from jetbridge.identity.limits import UnifiedLimits
 from jetbridge.image.client import GROUP as GLANCE
 from jetbridge.image.client import ImageClient
+from jetbridge.model.notice import FAULT_CHECK_SECONDS
 from jetbridge.pci.request import AliasTable
 from jetbridge.service import operator_files
 from jetbridge.service.http import HttpServer
@@ -81,9 +82,7 @@ def start_http_api(
     on_stop(server.stop)
     server.start(app, settings)
     process.app = app
-    watch = FaultWatch(app.state.services, process.host_name, authenticator.user_name, authenticator.own_users)
-    for name, seconds, check in watch.tasks():
-        process.ticker.add(name, seconds, check)
+    process.ticker.add("faults", FAULT_CHECK_SECONDS, FaultWatch(app.state.health).check)
     process.on_hangup += [authenticator.principals, authenticator.policy, server.reload_certificate]
     if authenticator.password_file:
         process.ticker.add("password file", PASSWORD_FILE_SECONDS, authenticator.notice_edits)

@@ -7,14 +7,14 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from jetbridge.db import card_errors, compute_nodes, device_health, locks, notices
+from jetbridge.db import card_errors, locks, notices
 from jetbridge.db.card_errors import Card, CardError
 from jetbridge.db.connection import Connection
-from jetbridge.errors import HostNotFound
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.model import xid
 from jetbridge.model.notice import NEWS_FOR, Kind, Notice, event_of, for_owner
 from jetbridge.model.server import Server
+from jetbridge.pci.survey import Records
 from jetbridge.sentences import Sentence
 from jetbridge.steps.notice_events import LOCK
 
@@ -47,13 +47,9 @@ def record(conn: Connection, server: Server, card: Card, number: int, now: datet
         notices.add(conn, Notice(event_of(subject, now), Kind.CARD_ERRORS, subject, name, said.code, said.fields, now))
 
 
-def is_still_offered(conn: Connection, notice: Notice) -> bool:
+def is_still_offered(notice: Notice, records: Records) -> bool:
     """Return whether the card of an admins' notice has neither been disabled, nor left its slot."""
-    try:
-        node = compute_nodes.of_host(conn, notice.fields["host"])
-    except HostNotFound:
-        return False
-    health = device_health.of_node(conn, node.id).get(notice.fields["address"])
+    health = records.get(notice.fields["address"])
     if health is None or health.hold is not None:
         return False
     return (health.ids, health.serial) == (notice.fields["ids"], notice.fields.get("serial"))

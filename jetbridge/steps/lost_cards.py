@@ -6,10 +6,9 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import actions, compute_nodes, device_health, notices, quota_usage, request_specs
+from jetbridge.db import actions, device_health, notices, quota_usage, request_specs
 from jetbridge.db.connection import Connection
 from jetbridge.db.lost_devices import LostDevice
-from jetbridge.errors import HostNotFound
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.jsonform import to_json
 from jetbridge.model.causes import is_on
@@ -80,9 +79,8 @@ def _fault_sentence(lost: Sequence[str], before: Records, after: Records) -> Sen
     )
 
 
-def fault_lasts(conn: Connection, fault: Notice, now: datetime) -> bool:
+def fault_lasts(fault: Notice, records: Records, now: datetime) -> bool:
     """Return whether the cards are still lost. One that no server holds may have been removed on purpose, so it expires."""
-    records = _records_of(conn, fault)
     if _is_faulty(fault, records):
         return True
     return now - fault.created_at <= NEWS_FOR and not _is_complete(fault, records)
@@ -90,7 +88,7 @@ def fault_lasts(conn: Connection, fault: Notice, now: datetime) -> bool:
 
 def has_returned(conn: Connection, fault: Notice) -> bool:
     """Return whether the cards work again, or the host has as many of their models as before."""
-    records = _records_of(conn, fault)
+    (records,) = device_health.of_hosts(conn, [fault.fields["host"]]).values()
     return _is_complete(fault, records) and not _is_faulty(fault, records)
 
 
@@ -102,13 +100,6 @@ def _is_complete(fault: Notice, records: Records) -> bool:
 def _is_faulty(fault: Notice, records: Records) -> bool:
     """Return whether one of the cards is off the bus, or is missing while a server holds it."""
     return any(is_lost(records.get(address)) for address in fault.fields["addresses"].split())
-
-
-def _records_of(conn: Connection, fault: Notice) -> Records:
-    try:
-        return device_health.of_node(conn, compute_nodes.of_host(conn, fault.fields["host"]).id)
-    except HostNotFound:
-        return {}
 
 
 def start_again(conn: Connection, run: StepRun, settings: Settings, now: datetime) -> None:

@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 
 from jetbridge.db import (
     actions,
+    device_health,
     guest_warnings,
     load,
     lost_devices,
@@ -98,7 +99,7 @@ def _topic(notice: Notice) -> str | None:
 
 def _is_fresh(notice: Notice, now: datetime) -> bool:
     if notice.seen_at is not None:
-        return now - notice.seen_at <= _MISSED_CHECKS * timedelta(seconds=FAULT_CHECK_SECONDS[notice.kind])
+        return now - notice.seen_at <= _MISSED_CHECKS * timedelta(seconds=FAULT_CHECK_SECONDS)
     return notice.kind in LASTING or now - notice.created_at <= NEWS_FOR
 
 
@@ -214,7 +215,8 @@ def _fault_lasts(conn: Connection, notice: Notice) -> bool:
     if notice.ended_at is None and notice.kind is Kind.RESERVATION_UNUSED:
         return queue.is_in_use(conn) and notice.fields["reservation_id"] in unused_reservations.current(conn)
     if notice.kind is Kind.CARD_ERRORS:
-        return card_errors.is_still_offered(conn, notice)
+        host = notice.fields["host"]
+        return card_errors.is_still_offered(notice, device_health.of_hosts(conn, [host])[host])
     if notice.ended_at is None and notice.kind is Kind.GPU_IDLE:
         return queue.is_in_use(conn)
     return notice.ended_at is None

@@ -7,7 +7,7 @@ from typing_extensions import TypedDict
 from jetbridge.views.backups import BackupSummary
 from jetbridge.views.channels import ChannelHealth
 from jetbridge.views.drains import DrainView
-from jetbridge.views.findings import FindingView
+from jetbridge.views.findings import FindingView, Severity
 from jetbridge.views.sentences import SentenceView
 from jetbridge.views.space import SpaceSummary
 
@@ -90,8 +90,22 @@ class FilterStatus(TypedDict):
     """For each aggregate property without effect, what to enable."""
 
 
+class ProblemView(TypedDict):
+    code: str
+    """Also the kind of its notice, and a label of the metric."""
+    severity: Severity
+    """``info`` is a deliberate or harmless state, which has no notice."""
+    title: str
+    sentence: SentenceView
+    path: str | None
+    """The console's page about it."""
+    more: int
+    """How many further ones with this code are left out after it."""
+
+
 class StatusView(TypedDict):
     version: str
+    problems: list[ProblemView]
     versions: dict[str, int]
     """The running services by version, with this API."""
     other_versions: list[ServiceVersion]

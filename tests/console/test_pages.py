@@ -58,7 +58,7 @@ def test_a_host_page_draws_the_topology_and_leads_to_a_device_history(page, demo
 def test_the_fleet_and_host_pages_warn_of_a_disk_below_its_reserve(page, tmp_path):
     with running(tmp_path, fleet(host("h1", [gpu(1)])), Settings(min_free_disk_mb=2**30)) as cloud:
         cloud.update_resources("h1")
-        for path, title in (("", "A disk is nearly full"), ("hosts/h1", "The disk is nearly full")):
+        for path, title in (("", "is nearly full"), ("hosts/h1", "The disk is nearly full")):
             visit(page, cloud, path)
             expect(page.locator(".notice, .attention li", has_text=title).first).to_contain_text("below the reserve")
         page.goto("about:blank")

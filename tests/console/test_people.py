@@ -65,7 +65,7 @@ def test_a_move_and_a_removal_show_what_stays_and_a_namesake_is_asked_about(page
     expect(page.locator("dialog pre")).to_contain_text("/ui/#/invitation/")
     page.keyboard.press("Escape")
     visit(page, cloud, "fleet")
-    expect(page.locator("ul.attention").first).to_contain_text("kim")
+    expect(page.locator(".notice-bar")).to_contain_text("kim")
 
 
 def test_volumes_name_their_owners_and_an_admin_sees_all_projects(page, cloud):

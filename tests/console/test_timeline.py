@@ -206,12 +206,12 @@ def test_the_first_page_lists_faults_and_flavors_that_can_no_longer_start(page, 
     lab.cloud.client.put(f"/os-services/{service['id']}", json={"forced_down": True}).raise_for_status()
     sign_in(page, lab.cloud, "admin")
     titles = page.locator(".attention strong")
-    expect(titles).to_have_text(["A host is down", "A flavor can no longer start", "No backup is set up"])
+    expect(titles).to_have_text(["Host gpu1 is down", "A flavor can no longer start", "No backup is set up"])
     expect(page.locator(".attention")).to_contain_text("eight: it needs 8 GPUs, and no host has more than 3")
     expect(lane(page, "train")).to_contain_text("out of service")
     check_layout(page, "first-page-faults")
-    link(page, "A host is down").click()
-    expect(page.locator("td[data-label=Host]")).to_have_text(["gpu1"])
+    link(page, "Host gpu1 is down").click()
+    expect(page.locator("h1")).to_have_text("gpu1")
 
 
 def test_an_unused_reservation_a_preemptible_holder_and_an_fpga_are_shown_as_they_are(page, lab):

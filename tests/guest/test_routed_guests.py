@@ -189,7 +189,7 @@ def test_status_and_the_probe_name_a_firewall_that_has_lost_libvirts_rules(contr
     assert "the policy of the chain FORWARD" in faults["network.firewall"]
     assert "the step forwarding fails" in faults["network.probe"]
     until(
-        lambda: "gpu2: its guests are cut off: the policy" in " ".join(controller.shell("jetbridge status").split()),
+        lambda: "host gpu2 are cut off: the policy" in " ".join(controller.shell("jetbridge status").split()),
         120,
         5,
     )

@@ -62,7 +62,7 @@ def test_one_card_then_a_second_then_a_machine_with_four(tmp_path):
         assert running(machine) == ["gpu1"] * 2
 
         machine.join("gpu2", machine_with("gpu2", 4))
-        Cloud(tmp_path).until(lambda: "flavors " in machine.run("jetbridge status"), "the cards of gpu2 are known")
+        Cloud(tmp_path).until(lambda: "To fix this" in machine.run("jetbridge status"), "the cards of gpu2 are known")
         follow(machine, "second-machine")
         Cloud(tmp_path).until(lambda: "not reported" not in machine.run("jetbridge status"), "gpu2 is in Placement")
         for number in range(2, 6):

@@ -98,8 +98,8 @@ def test_a_missed_and_then_failed_night_is_one_fault(site):
     site.ok("POST", f"{BACKUPS}/results", night | {"error": "The repository is full."})
     site.check_faults()
     [notice] = site.notices("admin", current=True)
-    assert (
-        notice["sentence"]["text"] == "The nightly backup has failed: The repository is full. See `jetbridge status`."
+    assert notice["sentence"]["text"] == (
+        "The last backup of the control plane has failed: The repository is full. See `journalctl -u jetbridge-backup`."
     )
 
 

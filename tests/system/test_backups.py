@@ -120,16 +120,16 @@ def test_status_and_metrics_name_what_has_no_recent_backup(nightly):
         "Use true or false"
         in nightly.teams.create(flavor(nightly.cloud, {}), metadata={"jetbridge:backup": "never"}).text
     )
-    assert "not set up" in nightly.client("status")
+    assert "No backup is set up" in nightly.client("status")
     nightly.teams.ok("PUT", BACKUPS, {"enabled": True})
-    assert "none in the last" not in nightly.client("status")
+    assert "has not saved" not in nightly.client("status")
     nightly.cloud.advance(hours=37)
     nightly.teams.ok("POST", f"{BACKUPS}/results", {"id": saved.id, "kind": "server"})
     nightly.teams.ok("POST", f"{BACKUPS}/results", {"id": forgotten.id, "kind": "server", "error": "Host h1 is down"})
-    status = nightly.client("status")
+    status = " ".join(nightly.client("status").split())
     assert "1 of 3 saved in the last 36 hours, 1 opted out" in status
-    assert "none in the last 36 hours: server forgotten, the control plane" in status
-    assert "the last one of server forgotten failed: Host h1 is down" in status
+    assert "not saved server forgotten, the control plane in the last 36 hours" in status
+    assert "The last backup of server forgotten has failed: Host h1 is down" in status
     assert (
         'jetbridge_backups_overdue{kind="server"} 1.0' in nightly.cloud.client.get(f"{nightly.cloud.url}/metrics").text
     )

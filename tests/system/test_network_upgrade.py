@@ -40,7 +40,7 @@ def test_a_host_that_cannot_serve_it_is_a_standing_fault_until_it_can(cloud, cap
 
     cloud.execute_sql("UPDATE services SET forced_down = 1 WHERE topic = 'compute' AND host = 'h1'")
     cloud.start()
-    assert "new servers are not kept apart from other projects: h1 cannot serve the routed network" in status()
+    assert "New servers are not kept apart from other projects: h1 cannot serve the routed network" in status()
     assert network_of_a_new_server(cloud, "early") == "libvirt"
     cloud.advance(minutes=1)
     assert cloud.until(faults, "the admins have a notice") == [("fault.network_unfiltered",)]

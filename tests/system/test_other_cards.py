@@ -139,7 +139,7 @@ def test_a_suspect_card_that_fails_again_is_quarantined_but_not_for_a_bad_image(
     Guest.boot(cloud, PCI)
     Guest.boot(cloud, {"pci_passthrough:alias": "GPU:2"})
     run(["status", "--url", cloud.url])
-    assert f"suspect after a failed start: h1 {bad}" in capsys.readouterr().out
+    assert f"Card {bad} of host h1 is suspect" in capsys.readouterr().out
     cloud.set_faults(h1=failing(error="qcow2: Image is corrupt"))
     failed_boot(cloud, PCI)
     assert health(cloud) == {("h1", bad): "suspect"}

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 import pytest
 
+from jetbridge.api.health.faults import RULES
 from jetbridge.db import notices
 from jetbridge.db.clock import utcnow
 from jetbridge.identity.authenticator import Authenticator
@@ -434,7 +435,7 @@ def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path,
         site.cloud.execute_sql("DELETE FROM deliveries WHERE state = 'sent'")  # or the rate would make digests
 
     def record(kind, code, **fields):
-        notice = Notice(code, kind, code, "h1", code, fields, utcnow())
+        notice = Notice(kind.value, kind, kind.value, "h1", code, fields, utcnow())
         site.cloud.service.database.write(lambda conn: notices.add(conn, notice))
 
     site = Sending(launch(hosts(0), reservation_settings(tmp_path)))
@@ -512,8 +513,14 @@ def test_every_kind_of_notice_arrives_by_mail_and_at_a_webhook(launch, tmp_path,
     arrives("unlucky has lost a card")
     arrives("0000:01:00.0 of h1 is lost", "admin")
 
-    assert arrived == set(Kind)
-    assert {kind for (kind,) in site.cloud.sql("SELECT kind FROM notices")} == set(Kind)
+    # tests/console/test_problems.py raises the other faults.
+    without_notice = {kind for kind, rule in RULES.items() if rule.severity == "info"}
+    for kind in sorted(RULES.keys() - without_notice - arrived):
+        site.cloud.execute_sql("DELETE FROM notices WHERE kind = :kind", kind=kind.value)
+        record(kind, "fault.host_down", host=f"{kind}-host")
+        arrives(f"{kind}-host", "admin")
+    assert arrived == set(Kind) - without_notice
+    assert {kind for (kind,) in site.cloud.sql("SELECT kind FROM notices")} == arrived
     assert not mail.having("h2", to=address_of("ana"))
 
 

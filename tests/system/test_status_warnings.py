@@ -1,6 +1,7 @@
 """`status`, `doctor` and the metrics name an expiring certificate, and `status` the hosts that are down."""
 
 import json
+import re
 import ssl
 from datetime import timedelta
 
@@ -38,7 +39,7 @@ def test_a_certificate_is_named_a_month_before_it_expires_and_until_its_successo
         metrics = httpx.get(f"{cloud.url}/metrics", verify=ssl.create_default_context(cafile=ca)).text
         assert f'jetbridge_certificate_expiry_timestamp_seconds{{file="{cert}"}}' in metrics
         issue(31)
-        assert f"{cert} is valid only until" in output("status")
+        assert re.search(rf"{re.escape(str(cert))} of \S+ is valid only until", output("status"))
         for reload in cloud.service.on_hangup:
             reload()
         assert json.loads(output("status", "--json"))["certificate"]["warning"] is None
@@ -48,4 +49,4 @@ def test_status_names_the_hosts_that_are_down(tmp_path, capsys):
     with running(tmp_path, fleet(host("h1", []), host("h2", []))) as cloud:
         cloud.execute_sql("UPDATE services SET forced_down = true WHERE host = 'h2'")
         assert run(["status", "--url", cloud.url]) == 0
-    assert "1 up, 1 down\ndown     h2\n" in capsys.readouterr().out
+    assert re.search("1 up, 1 down\n.*\nerror    Host h2 is down", capsys.readouterr().out, re.DOTALL)

@@ -42,4 +42,6 @@ def test_status_counts_services_by_version_and_names_those_that_differ(tmp_path,
         status(url=cloud.url)
     assert response["versions"] == {__version__: 4, "0.2.1": 1}
     assert response["other_versions"] == [{"binary": "nova-compute", "host": "h2", "version": "0.2.1"}]
-    assert "version  0.2.1: 1 service, unlike the API: nova-compute on h2." in capsys.readouterr().out
+    printed = capsys.readouterr().out
+    assert "version  0.2.1: 1 service" in printed
+    assert "Version 0.2.1, unlike that of the API, runs in nova-compute on h2." in printed

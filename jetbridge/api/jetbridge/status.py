@@ -2,44 +2,43 @@
 
 from __future__ import annotations
 
-import socket
 from collections import Counter
 from collections.abc import Sequence
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
+from itertools import groupby
+from operator import attrgetter
 
-from fastapi import APIRouter
+from fastapi import APIRouter, Request
 
 from jetbridge import __version__
-from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.server_views import timestamp
-from jetbridge.api.health import idle_gpus
-from jetbridge.api.jetbridge import channels, drain, flavor_sizes, joining, space
+from jetbridge.api.health.faults import RULES, Fault
+from jetbridge.api.health.problems import Health
+from jetbridge.api.health.survey import Survey
+from jetbridge.api.jetbridge import channels, drain, space
 from jetbridge.api.jetbridge.access import PREFIX
-from jetbridge.api.jetbridge.recovery.routes import backups
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
 from jetbridge.db import (
-    device_health,
-    fleet_health,
-    host_failures,
     inventory,
-    lost_disks,
     operations,
-    routed,
-    servers,
     ssh_sessions,
 )
 from jetbridge.db import services as service_rows
-from jetbridge.db.clock import utcnow
-from jetbridge.errors import JetbridgeError
-from jetbridge.files.replaced import replaced_code
-from jetbridge.model.context import RequestContext
 from jetbridge.model.workflow import WORKFLOWS, Subject
-from jetbridge.views.sentences import SentenceView
-from jetbridge.views.status import CertificateStatus, FilterStatus, PlacementStatus, StatusView, VersionView
+from jetbridge.views.status import (
+    CertificateStatus,
+    ControlService,
+    PlacementStatus,
+    ProblemView,
+    StatusView,
+    VersionView,
+)
 
 RESOURCES = ("audit", "devices", "fleet/reload", "hosts", "pools", "scan", "servers", "status")
+MAX_LISTED = 20
+"""Of the problems of one kind, and of the hosts that are down."""
 
 
 router = APIRouter(prefix=PREFIX)
@@ -52,57 +51,43 @@ def version() -> VersionView:
 
 
 @router.get("/status", dependencies=[needs("jetbridge:status")], **returns(StatusView))
-def status(services: ServicesOf, context: ContextOf) -> StatusView:
-    """Show the state of the services, the hosts and Placement, as ``jetbridge status`` does."""
-    now, down_time = utcnow(), services.settings.service_down_time
-    cutoff = now - timedelta(seconds=down_time)
+def status(request: Request) -> StatusView:
+    """Show the state of the services, the hosts and Placement, as ``jetbridge status`` does.
+
+    ``problems`` has each fault while it is true, and each deliberate state, the most severe first.
+    """
+    health: Health = request.app.state.health
+    services, survey = health.services, health.survey()
+    fleet, faults = survey.fleet, health.problems(survey)
     with services.database.read() as conn:
-        drains = [
-            drain.view(conn, each)
-            for each in operations.unfinished(conn)
-            if WORKFLOWS[each.kind].subject is Subject.HOST
-        ]
-        fleet = fleet_health.read(conn, cutoff)
-        other_devices = inventory.other_devices(inventory.by_host(conn, now, down_time))
-        control_services = service_rows.control_services(conn)
-        same_version, differing = service_rows.versions(conn, cutoff)
-        links = joining.summary(conn)
+        unfinished = operations.unfinished(conn)
+        drains = [drain.view(conn, each) for each in unfinished if WORKFLOWS[each.kind].subject is Subject.HOST]
+        other_devices = inventory.other_devices(
+            inventory.by_host(conn, survey.now, services.settings.service_down_time)
+        )
         disks = space.summary(services, conn)
-        nightly = backups.summary(conn, services.backup_notes)
         sending = channels.summary(conn)
-        blamed = host_failures.listing(conn, now)
-        suspects = device_health.suspects(conn)
-        states = servers.counts_by_state(conn)
-        unrecorded = lost_disks.count_of_guests(conn)
-        unfiltered = routed.adoption_obstacle(conn)
-        sessions = ssh_sessions.count(conn, now)
-    has_scheduler = any(row.topic == "scheduler" and row.is_alive(now, down_time) for row in control_services)
+        sessions = ssh_sessions.count(conn, survey.now)
     return {
         "version": __version__,
-        "versions": _count_versions(same_version, differing),
+        "problems": _problem_views(faults, survey.now),
+        "versions": _count_versions(survey.same_version, survey.other_versions),
         "other_versions": [
-            {"binary": row.binary, "host": row.host, "version": row.version or "unknown"} for row in differing
+            {"binary": row.binary, "host": row.host, "version": row.version or "unknown"}
+            for row in survey.other_versions
         ],
         "database": services.database.shown_url,
         "hosts": {"up": fleet.up, "down": fleet.hosts - fleet.up, "not_reported": fleet.hosts - fleet.reported},
-        "down_hosts": fleet.down_hosts,
+        "down_hosts": fleet.down_hosts[:MAX_LISTED],
         "failed_hosts": [
             {"host": each.host, "until": timestamp(each.until), "server": each.server, "error": each.error}
-            for each in blamed
+            for each in survey.blamed_hosts
         ],
-        "placement": _placement(services, context, fleet.reported, fleet.hosts),
-        "services": [
-            {
-                "binary": row.binary,
-                "host": row.host,
-                "state": "up" if row.is_alive(now, down_time) else "down",
-                "last_seen_up": f"{row.last_seen_up.isoformat()}Z" if row.last_seen_up else None,
-            }
-            for row in control_services
-        ],
-        "links": links,
+        "placement": _placement(survey),
+        "services": [_service_view(survey, row) for row in survey.control_services],
+        "links": survey.links,
         "space": disks,
-        "backups": nightly,
+        "backups": survey.backups,
         "channels": sending,
         "drains": drains,
         "paused_on_full_disk": fleet.paused_on_full_disk,
@@ -110,21 +95,50 @@ def status(services: ServicesOf, context: ContextOf) -> StatusView:
         "probe_errors": fleet.probe_errors,
         "helper_problems": fleet.helper_problems,
         "network_problems": fleet.network_problems,
-        "unfiltered_network": unfiltered,
-        "restarts_due": _restarts_due(fleet.replaced_code),
+        "unfiltered_network": survey.network_obstacle,
+        "restarts_due": survey.restarts_due,
         "certificate": _certificate(services),
         "devices": dict(sorted(fleet.devices.items())),
         "other_devices": dict(other_devices),
         "devices_of_down_hosts": fleet.conditions.total() - fleet.devices.total(),
         "conditions": dict(sorted(fleet.conditions.items())),
-        "suspect_cards": [{"host": host, "address": address} for host, address, _ in suspects],
-        "idle_gpus": _idle_gpus(services, has_scheduler),
-        "flavor_problems": flavor_sizes.findings(services),
-        "servers": {state.value: count for state, count in sorted(states.items())},
-        "unrecorded_disks": unrecorded,
+        "suspect_cards": [{"host": host, "address": address} for host, address, _ in survey.suspect_cards],
+        "idle_gpus": [each.view() for each in survey.idle_gpus.sentences.values()],
+        "flavor_problems": survey.flavor_findings,
+        "servers": {state.value: count for state, count in sorted(survey.server_counts.items())},
+        "unrecorded_disks": survey.unrecorded_disks,
         "ssh_sessions": sessions,
-        "filters": _filters(services, context) if has_scheduler else None,
+        "filters": survey.filters,
         "aliases": sorted(services.aliases),
+    }
+
+
+def _problem_views(faults: Sequence[Fault], now: datetime) -> list[ProblemView]:
+    """The faults of a kind are next to each other."""
+    views: list[ProblemView] = []
+    for kind, group in groupby(faults, key=attrgetter("kind")):
+        of_kind = list(group)
+        for fault in of_kind[:MAX_LISTED]:
+            notice = fault.as_notice(now)
+            view: ProblemView = {
+                "code": kind.value,
+                "severity": RULES[kind].severity.value,
+                "title": notice.title,
+                "sentence": fault.sentence.view(),
+                "path": notice.page,
+                "more": 0,
+            }
+            views.append(view)
+        views[-1]["more"] = len(of_kind[MAX_LISTED:])
+    return views
+
+
+def _service_view(survey: Survey, row: service_rows.Service) -> ControlService:
+    return {
+        "binary": row.binary,
+        "host": row.host,
+        "state": "up" if survey.is_up(row) else "down",
+        "last_seen_up": f"{row.last_seen_up.isoformat()}Z" if row.last_seen_up else None,
     }
 
 
@@ -134,19 +148,6 @@ def _count_versions(same_version: int, others: Sequence[service_rows.Service]) -
     return dict(counts.most_common())
 
 
-def _idle_gpus(services: ApiServices, has_scheduler: bool) -> list[SentenceView]:
-    if not has_scheduler:
-        return []
-    return [each.view() for each in idle_gpus.find(services).sentences.values()]
-
-
-def _restarts_due(of_hosts: dict[str, str]) -> dict[str, str]:
-    """Add this machine, which may run no agent."""
-    if names := replaced_code():
-        return {socket.gethostname(): names, **of_hosts}
-    return of_hosts
-
-
 def _certificate(services: ApiServices) -> CertificateStatus | None:
     """Return None if this API has no TLS."""
     if (expiry := services.certificate_expiry()) is None:
@@ -154,29 +155,12 @@ def _certificate(services: ApiServices) -> CertificateStatus | None:
     return {"expires_at": f"{expiry.time:%Y-%m-%dT%H:%M:%SZ}", "warning": expiry.warning(datetime.now(UTC))}
 
 
-def _filters(services: ApiServices, context: RequestContext) -> FilterStatus | None:
-    """Ask a scheduler, whose configuration can differ from the API's. Return None if none responds."""
-    try:
-        reply = services.bus.call(context, "scheduler", "describe_filters", {}, source="api", timeout=5.0)
-    except JetbridgeError:
-        return None
-    return {"active": reply["active"], "missing": reply["missing"], "ignored_properties": reply["ignored_properties"]}
-
-
-def _placement(services: ApiServices, context: RequestContext, reported: int, hosts: int) -> PlacementStatus:
-    """Return Placement's status. ``url`` and ``answers`` are None if this process has no Placement configured."""
-    body: PlacementStatus = {
-        "url": None,
-        "answers": None,
-        "error": None,
-        "reported": reported,
-        "waiting": hosts - reported,
+def _placement(survey: Survey) -> PlacementStatus:
+    client, fleet = survey.services.placement, survey.fleet
+    return {
+        "url": client.transport.url if client else None,
+        "answers": survey.placement_error is None if client else None,
+        "error": survey.placement_error,
+        "reported": fleet.reported,
+        "waiting": fleet.hosts - fleet.reported,
     }
-    if services.placement is None:
-        return body
-    body["url"] = services.placement.transport.url
-    try:
-        services.placement.by("api", context).check()
-    except JetbridgeError as error:
-        return {**body, "answers": False, "error": error.message}
-    return {**body, "answers": True}

@@ -11,10 +11,11 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, gene
 
 from jetbridge.api.console.fleet import device_counts
 from jetbridge.api.console.journey_hops import operation_of, service_of
+from jetbridge.api.health.faults import RULES
+from jetbridge.api.health.problems import Health
 from jetbridge.api.jetbridge import space
 from jetbridge.api.jetbridge.recovery.routes import backups
 from jetbridge.api.metrics.load import LoadMetrics
-from jetbridge.api.services import ApiServices
 from jetbridge.db import activity, channels, deliveries, host_audits, inventory, kinds, queue, servers, verdicts
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -33,14 +34,15 @@ WAIT_BUCKETS = (1, 10, 60, 300, 900, 3600, 4 * 3600, 12 * 3600, 86400, 3 * 86400
 class Metrics:
     """Counters start at zero at ``started``. Not thread-safe."""
 
-    def __init__(self, services: ApiServices, started: datetime) -> None:
-        self._services = services
+    def __init__(self, health: Health, started: datetime) -> None:
+        self._health, self._services = health, health.services
         self._started = self._scraped = started
         self._counted_boots: set[str] = set()
         self._counted_waits: set[int] = set()
         self._last_span = 0
         self._registry = CollectorRegistry()
         common: dict[str, Any] = {"namespace": "jetbridge", "registry": self._registry}
+        self._problems = Gauge("problems", "Faults and deliberate states.", ("code", "severity"), **common)
         self._devices = Gauge("devices", "Devices and vGPUs.", ("kind", "model", "state"), **common)
         self._hosts = Gauge("hosts", "Compute hosts.", ("state",), **common)
         self._servers = Gauge("servers", "Servers.", ("state",), **common)
@@ -92,6 +94,7 @@ class Metrics:
             self._report_channels(conn)
             self._count_boots(conn, now)
             self._time_stages(conn)
+        self._report_problems()
         self._devices.clear()
         for (_, model, kind), counts in device_counts(hosts).items():
             for state in kinds.STATES:
@@ -104,6 +107,11 @@ class Metrics:
         if expiry := self._services.certificate_expiry():
             self._certificate.labels(expiry.file).set(expiry.time.timestamp())
         return generate_latest(self._registry)
+
+    def _report_problems(self) -> None:
+        counts = collections.Counter(fault.kind for fault in self._health.recent_problems())
+        for kind, rule in RULES.items():
+            self._problems.labels(kind.value, rule.severity.value).set(counts[kind])
 
     def _report_space(self, conn: Connection) -> None:
         self._free.clear()

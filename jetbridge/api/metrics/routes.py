@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from fastapi import APIRouter, Request, Response
 
 from jetbridge.api.call import ContextOf
+from jetbridge.api.health.problems import Health
 from jetbridge.api.policy import needs
-from jetbridge.api.services import ApiServices
 from jetbridge.db.clock import utcnow
 
 if TYPE_CHECKING:
@@ -22,8 +22,8 @@ router = APIRouter()
 class Scraper:
     """Holds one application's counters. It imports Prometheus' client at the first scrape, to keep start-up short."""
 
-    def __init__(self, services: ApiServices) -> None:
-        self._services = services
+    def __init__(self, health: Health) -> None:
+        self._health = health
         self._started = utcnow()
         self._lock = threading.Lock()
         self._metrics: Metrics | None = None
@@ -32,7 +32,7 @@ class Scraper:
         from jetbridge.api.metrics.collector import Metrics
 
         with self._lock:
-            self._metrics = self._metrics or Metrics(self._services, self._started)
+            self._metrics = self._metrics or Metrics(self._health, self._started)
             return self._metrics.scrape()
 
 

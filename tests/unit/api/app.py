@@ -17,6 +17,7 @@ from fastapi.testclient import TestClient
 
 from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.api import errors
+from jetbridge.api.health.problems import Health
 from jetbridge.api.middleware.auth import AuthenticationMiddleware
 from jetbridge.api.middleware.guards import HostGuard
 from jetbridge.api.middleware.http import RequestMiddleware
@@ -64,12 +65,13 @@ def open_api(
             placement=placement,
         )
         app = FastAPI(redirect_slashes=False)
-        app.state.services = services
+        authenticator = Authenticator.from_settings(settings)
+        app.state.services, app.state.health = services, Health(services, authenticator)
         app.state.accelerators = AcceleratorService(database, lambda context, events: None, services.new_id)
         errors.install(app)
         for router in routers:
             app.include_router(router)
-        app.add_middleware(AuthenticationMiddleware, authenticator=Authenticator.from_settings(settings))
+        app.add_middleware(AuthenticationMiddleware, authenticator=authenticator)
         app.add_middleware(HostGuard, listen=listen)
         app.add_middleware(RequestMiddleware)
         with TestClient(app, base_url=url) as client:

@@ -8,11 +8,9 @@ from typing import Any
 
 import pytest
 
-from jetbridge.cli.admin import status
 from jetbridge.cli.main import run
 from jetbridge.cli.shared import completion
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, UNREACHABLE, USAGE, CliError
-from jetbridge.cli.shared.times import local_time
 from jetbridge.client.api import Client
 from jetbridge.client.connection import connect
 from jetbridge.client.session import DEFAULT_URL, installed_service_advice, segment
@@ -195,16 +193,6 @@ def test_device_counts_are_shown_in_lifecycle_order(capsys: pytest.CaptureFixtur
     shown = capsys.readouterr().out
     assert "available=34, allocated=6, unavailable=2, strange=1" in shown
     assert "not reported to Placement yet: no answer; forced down; fan" in " ".join(shown.split())
-
-
-def test_status_distinguishes_stopped_services_from_timed_out_ones() -> None:
-    at = "2026-01-02T03:04:05Z"
-    services = [
-        {"binary": "nova-conductor", "host": f"c{seen}", "state": "down", "last_seen_up": seen} for seen in (None, at)
-    ]
-    shown = [text for text, _ in status._services({"database": None, "services": services})]
-    assert "nova-conductor on cNone: down, stopped" in shown
-    assert f"nova-conductor on c{at}: down, last seen {local_time(at)}" in shown
 
 
 def test_pools_show_configured_tags_but_not_the_default_one(capsys: pytest.CaptureFixture[str]) -> None:

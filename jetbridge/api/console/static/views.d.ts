@@ -1695,6 +1695,15 @@ type PresentOwner = {
   project: string;
 };
 
+type ProblemView = {
+  code: string;
+  severity: "error" | "warning" | "info";
+  title: string;
+  sentence: SentenceView;
+  path: string | null;
+  more: number;
+};
+
 type ProjectQuotas = {
   quotas: QuotaView[];
   waiting_over_limit: RequestOverLimit[];
@@ -2301,6 +2310,7 @@ type StartedDrain = {
 
 type StatusView = {
   version: string;
+  problems: ProblemView[];
   versions: Record<string, number>;
   other_versions: ServiceVersion[];
   database: string;

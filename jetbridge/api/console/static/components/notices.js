@@ -26,7 +26,6 @@ const URGENT = [
 ];
 /** These ask nothing of the reader, so only the bell shows them. */
 const QUIET = ["rules_changed", "quota_changed", "volume_changed", "reachable", "resolved"];
-const OF_THE_QUEUE = ["reservation_unused", "devices_kept"];
 const ON_SERVER_PAGE = ["stop_warning", "stopped", "crashed", "wait_failed", "unreachable", "job_ended", "given"];
 
 /** @param {Record<string, unknown>} query @returns {Promise<NoticeView[]>} */
@@ -70,7 +69,7 @@ function mostUrgent(notices) {
 
 /** A server's page says by itself whose it is, why it is off, and when its turn ends. Fleet lists the faults. @param {NoticeView} notice */
 function isOnPage({ server_id, kind, sentence, for_admins }) {
-  if (for_admins) return (route().segments[0] ?? "fleet") === "fleet" && !OF_THE_QUEUE.includes(kind);
+  if (for_admins) return (route().segments[0] ?? "fleet") === "fleet" && kind !== "inherited";
   const isOpen = route().segments.join("/") === `servers/${server_id}`;
   return isOpen && (ON_SERVER_PAGE.includes(kind) || "until" in sentence.fields);
 }
