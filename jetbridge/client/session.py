@@ -342,7 +342,6 @@ class Session:
             return self._credentials_error(message)
         code = _service_code(response, body)
         if response.status_code == 404:
-            code = code or ("HostNotFound" if message.startswith("Compute host ") else None)
             return ClientError(message + _LIST_HINTS.get(code or "", ""), NOT_FOUND, service_code=code)
         kind = ServiceBusy if response.status_code in _BUSY_STATUSES else ClientError
         return kind(message, sentence=_sentence(body), service_code=code)

@@ -92,7 +92,7 @@ def _setting(group: str, name: str, origin: str) -> Setting:
     near = options.nearest_option(group, name)
     known = ", ".join(setting.name for setting in options.SETTINGS if setting.group == group)
     fix = f"did you mean {near}?" if near else f"use one of {known}"
-    raise InvalidConfiguration(reason=f"{origin}: config: [{group}]{name} is not known; {fix}")
+    raise InvalidConfiguration(reason=f"{origin}: config: [{group}]{name} is not known", fix=fix)
 
 
 def _texts(setting: Setting, value: object, origin: str) -> list[str]:

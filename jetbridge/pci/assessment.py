@@ -19,6 +19,7 @@ from jetbridge.pci.names import class_name
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.usage import GPU_USES, Usage, UseKind
 from jetbridge.reasons import some
+from jetbridge.sentences.prose import unclosed
 from jetbridge.views.scan import ScanConcern
 
 _DISPLAY, _ACCELERATOR = "0x03", "0x12"
@@ -80,9 +81,7 @@ def assess(
     )
     concerns = {}
     for address in sorted({*allowed, *accelerators}):
-        found = (
-            [Concern(ERROR, error, f"not now ({error.cause.rstrip('.')})")] if (error := errors.get(address)) else []
-        )
+        found = [Concern(ERROR, error, f"not now ({unclosed(error.cause)})")] if (error := errors.get(address)) else []
         concerns[address] = (
             *found,
             *(() if is_behind_vmd(address) else _advisory_concerns(address, facts, bool(found))),

@@ -13,6 +13,7 @@ from jetbridge.pci.device_spec import DeviceSpec, first_match
 from jetbridge.pci.iommu import Report, Reports, blocking_members, companions_of, group_members, is_vfio
 from jetbridge.pci.names import class_name
 from jetbridge.pci.problem import DISABLED, FATAL_ERRORS, OFF_BUS, START_FAILED, SUSPECT, Problem
+from jetbridge.sentences.prose import closed
 
 
 class DeviceState(NamedTuple):
@@ -200,19 +201,19 @@ def next_record(record: HealthRecord | None, report: Report, state: DeviceState,
 
 
 def disabled(host: str, address: str, reason: str | None) -> Problem:
-    cause = f"{address} was disabled: {reason.rstrip('.')}." if reason else f"{address} was disabled."
+    cause = f"{address} was disabled: {closed(reason)}" if reason else f"{address} was disabled."
     return Problem(DISABLED, cause, f"To offer it again, run {_enable_command(host, address)}.")
 
 
 def start_failed(host: str, address: str, error: str) -> Problem:
-    cause = f"A guest failed to start with {address}: {' '.join(error.split()).rstrip('.')}."
+    cause = f"A guest failed to start with {address}: {closed(' '.join(error.split()))}"
     return Problem(START_FAILED, cause, f"Reset or repair the device, then run {_enable_command(host, address)}.")
 
 
 def suspect(host: str, address: str, error: str) -> Problem:
     return Problem(
         SUSPECT,
-        f"A guest started with another card after it failed with {address}: {' '.join(error.split()).rstrip('.')}.",
+        f"A guest started with another card after it failed with {address}: {closed(' '.join(error.split()))}",
         "The card is chosen last, and quarantined if it fails again. Check it and the kernel log, then run"
         f" {_enable_command(host, address)}.",
     )

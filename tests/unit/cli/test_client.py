@@ -29,7 +29,7 @@ from tests.unit.cli.fixed_server import fixed_response_server
         ),
         (
             404,
-            {"error": {"message": "Compute host h could not be found."}},
+            {"error": {"code": "HostNotFound", "message": "Compute host h could not be found."}},
             NOT_FOUND,
             "found. `jetbridge hosts` lists",
         ),

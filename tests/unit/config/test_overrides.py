@@ -66,9 +66,9 @@ def test_a_multi_valued_option_is_replaced_as_a_whole() -> None:
     [
         ({"pic": {"alias": []}}, r"lab.yaml: config: section 'pic' is not known. Did you mean pci"),
         ({"zzzzzz": {}}, "Use one of pci, devices"),
-        ({"pci": {"allias": []}}, r"\[pci\]allias is not known; did you mean \[pci\]alias"),
-        ({"scheduler": {"enabled_filters": []}}, r"did you mean \[filter_scheduler\]enabled_filters"),
-        ({"scheduler": {"zzzzzz": 1}}, "use one of max_attempts"),
+        ({"pci": {"allias": []}}, r"\[pci\]allias is not known. Did you mean \[pci\]alias"),
+        ({"scheduler": {"enabled_filters": []}}, r"Did you mean \[filter_scheduler\]enabled_filters"),
+        ({"scheduler": {"zzzzzz": 1}}, "Use one of max_attempts"),
         ({"pci": ["alias"]}, "as a mapping"),
         ({"pci": {"alias": [5]}}, r"\[pci\]alias: 5 is not an object. Write a JSON object"),
         ({"scheduler": {"max_attempts": "many"}}, r"lab.yaml: \[scheduler\]max_attempts = 'many'.*at least 1"),

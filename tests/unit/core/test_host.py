@@ -226,7 +226,7 @@ def fitted(key, value):
         (lambda: described(devices=cards(1, numa_node="left")), "numa_node='left'"),
         (lambda: described(device=[]), "device"),
         (lambda: described(name="gpu[1-2]"), "name='gpu[1-2]'"),
-        (lambda: described(config={"pci": {"device_spek": []}}), "did you mean [pci]device_spec"),
+        (lambda: described(config={"pci": {"device_spek": []}}), "Did you mean [pci]device_spec"),
         (lambda: described(config={"pci": {"device_spec": [{"vendor_id": "nvidia"}]}}), "vendor_id"),
         (lambda: described(config={"pci": {"alias": [T4]}}), "name is missing"),
         (lambda: described(config={"accelerator": {"device_spec": [T4]}}), "[accelerator]device_spec"),

@@ -218,7 +218,7 @@ function verdictTable(verdicts) {
           names.map((name) => link(name, ["hosts", name])),
           unnamed > 0 && counted(unnamed, names.length ? "more host" : "host"),
         ),
-        [first.text?.replace(/^chosen[:;] /, "") ?? "no filter refused it", hint(first.hint)],
+        [first.text ?? "no filter refused it", hint(first.hint)],
         mono(first.filter),
       ];
     }),
