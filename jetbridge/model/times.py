@@ -1,26 +1,17 @@
-"""Parses a point in time, as programs send it and as people type it."""
+"""Parses a point in time: ISO 8601, or the form that ``sentences/times.py`` shows."""
 
 from __future__ import annotations
 
 import re
-from datetime import UTC, date, datetime, time, timedelta, timezone
+from datetime import UTC, date, datetime, time, timedelta
 
-_TIME = re.compile(
-    r"""
-    (?P<date> \d{4}[-/]\d\d?[-/]\d\d? | \d{8} | \d{4}-?W\d\d(?:-?\d)? )?
-    (?:
-        (?(date) (?P<separator> T | _ | ,?\ ))
-        (?P<hour> \d\d | \d(?!\d) )
-        (?: (?P<colon>:?) (?P<minute>\d\d) (?: (?P=colon) (?P<second>\d\d) (?:[.,](?P<fraction>\d+))? )? )?
-        (?: \ ?(?P<half>[AP])M )?
-        (?: \ ?(?P<zone>Z|UTC|GMT) )?
-        (?: \ ?(?P<sign>[+-]) (?P<hours> (?(zone)\d\d?|\d\d) ) (?: :?(?P<minutes>[0-5]\d) (?::00)? )? )?
-    )?
-    """,
-    re.VERBOSE | re.ASCII,
-)
-_NAMED_ZONE = re.compile(r"(?P<time>.+) (?P<zone>[A-Z]{1,4}T|[A-Z]+/[A-Z_/]+)", re.IGNORECASE)
+_SHOWN_ZONE = re.compile(r" ?UTC(?:([+-])(\d\d?)(?::?(\d\d))?)?$")
+_NAMED_ZONE = re.compile(r".*\d ([A-Z]{1,4}T|[A-Z]+/[A-Z_/]+)", re.IGNORECASE)
 """It is refused, because an abbreviation such as CST or IST means several zones."""
+_DATE = re.compile(r"(\d{4}[\dW-]*)(?:[T ]|$)")
+_MISREAD = re.compile(r"^\d\d(:?\d\d)?[.,]|[A-Y]")
+"""Python would read 09.30 and 9:00p UTC as nine in the morning."""
+_PERIOD = re.compile(r"(?:\S+ )?(\d\d?)(?::?(\d\d))? ?-(\d\d)(?::?(\d\d))?")
 _EXAMPLE = "write a time such as 2026-01-31T12:00:00Z or 2026-01-31 09:30 UTC+1"
 _ZONES = (timedelta(hours=-12), timedelta(hours=14))
 
@@ -30,57 +21,52 @@ def read_time(text: str, after: datetime | None = None) -> datetime:
 
     With ``after``, a time without a date is accepted, and means its next occurrence.
     """
-    found = _match(text)
-    if not found and (named := _NAMED_ZONE.fullmatch(text.strip())) and _match(named["time"]):
-        raise ValueError(f"give the zone as its offset from UTC, not as {named['zone']}; {_EXAMPLE}")
-    if not found or not (found["date"] or found["colon"] or found["half"]):
-        raise ValueError(_EXAMPLE)
-    zone = timezone(_offset(found))
+    text = " ".join(text.split())
+    if named := _NAMED_ZONE.fullmatch(text):
+        raise ValueError(f"give the zone as its offset from UTC, not as {named[1]}; {_EXAMPLE}")
+    day, clock = _parse(text)
+    if _is_period(text) or not _ZONES[0] <= (clock.utcoffset() or timedelta()) <= _ZONES[1]:
+        raise ValueError("give one time, not a period. Write a time zone as in 2026-01-31T09:00-05:00")
+    zone = clock.tzinfo or UTC
     try:
-        if found["date"]:
-            when = datetime.combine(_date(found["date"]), _time_of_day(found), zone)
+        if day:
+            when = datetime.combine(day, clock, zone)
         elif after:
             earliest = after.replace(tzinfo=UTC).astimezone(zone)
-            when = datetime.combine(earliest.date(), _time_of_day(found), zone)
+            when = datetime.combine(earliest.date(), clock, zone)
             when += timedelta(days=when < earliest)
         else:
-            raise ValueError("the date is missing")
+            raise ValueError(f"the date is missing; {_EXAMPLE}")
         return when.astimezone(UTC).replace(tzinfo=None)
-    except (ValueError, OverflowError) as error:
+    except OverflowError as error:
         raise ValueError(f"{error}; {_EXAMPLE}") from None
 
 
 def has_zone(text: str) -> bool:
-    found = _match(text)
-    return bool(found and (found["zone"] or found["sign"]))
+    try:
+        return _parse(" ".join(text.split()))[1].tzinfo is not None
+    except ValueError:
+        return False
 
 
-def _match(text: str) -> re.Match[str] | None:
-    return _TIME.fullmatch(" ".join(text.upper().split()))
+def _parse(text: str) -> tuple[date | None, time]:
+    iso = _SHOWN_ZONE.sub(lambda zone: f"{zone[1] or '+'}{zone[2] or '':0>2}:{zone[3] or '00'}", text.upper())
+    day = _DATE.match(iso)
+    clock = iso[day.end() if day else 0 :] or "00:00"
+    if _MISREAD.search(clock) or not (day or ":" in iso[:3]):
+        raise ValueError(_EXAMPLE)
+    if clock[1:2] == ":":
+        clock = f"0{clock}"
+    try:
+        return day and date.fromisoformat(day[1]), time.fromisoformat(re.sub(" (?=[+Z-])", "", clock))
+    except ValueError:
+        raise ValueError(_EXAMPLE) from None
 
 
-def _date(text: str) -> date:
-    if text.isdigit() or "W" in text:
-        return date.fromisoformat(text)
-    return date(*map(int, re.split("[-/]", text)))
-
-
-def _time_of_day(found: re.Match[str]) -> time:
-    hour, minute, second = (int(found[name] or 0) for name in ("hour", "minute", "second"))
-    if found["half"]:
-        if not 1 <= hour <= 12:
-            raise ValueError("with AM or PM, the hour must be in 1..12")
-        hour = hour % 12 + (12 if found["half"] == "P" else 0)
-    return time(hour, minute, second, int((found["fraction"] or "")[:6].ljust(6, "0")))
-
-
-def _offset(found: re.Match[str]) -> timedelta:
-    """Return the offset from UTC. Refuse one that is more likely the end of a period, as in 09:00-11:00."""
-    size = timedelta(hours=int(found["hours"] or 0), minutes=int(found["minutes"] or 0))
-    offset = -size if found["sign"] == "-" else size
-    is_typed = not (found["separator"] == "T" or found["second"] or found["zone"])
-    length = (size - timedelta(hours=int(found["hour"] or 0), minutes=int(found["minute"] or 0))) % timedelta(days=1)
-    is_period = found["sign"] == "-" and is_typed and (found["half"] or length <= timedelta(hours=12))
-    if is_period or not _ZONES[0] <= offset <= _ZONES[1]:
-        raise ValueError("give one time, not a period. Write a time zone as in 2026-01-31T09:00-05:00")
-    return offset
+def _is_period(text: str) -> bool:
+    """Return whether what Python reads as a zone is more likely an end, as in 09:00-11:00."""
+    if not (period := _PERIOD.fullmatch(text)):
+        return False
+    first_hour, first_minute, last_hour, last_minute = (int(number or 0) for number in period.groups())
+    length = timedelta(hours=last_hour - first_hour, minutes=last_minute - first_minute)
+    return length % timedelta(days=1) <= timedelta(hours=12)

@@ -33,7 +33,7 @@ def test_a_refusal_offers_a_start_that_can_be_typed_back(launch, tmp_path, capsy
         refusal = typed(*create, f"{day} 09:30", answer="\n", code=1)
         offered = re.search(r"they can from (.+? UTC-7)", refusal)[1]
         assert offered in typed(*create, offered, "--name", "mine")
-        assert f"{day} 15:00 UTC-7" in typed("reservation", "change", "mine", "--end", "3pm", answer="1\n")
+        assert f"{day} 15:00 UTC-7" in typed("reservation", "change", "mine", "--end", "15:00", answer="1\n")
         assert offered in typed("reservation", "list")
         assert "from 2020-01-01 00:00 UTC-7" in typed("usage", "--start", "2020-01-01", answer="1\n")
     assert site.ok("GET", "/jetbridge/v1/reservations/mine")["reservation"]["end"] == f"{day}T22:00:00Z"

@@ -26,9 +26,9 @@ from tests.unit.cli.fixed_server import fixed_response_server
     [
         ("2027-03-01", "00:00"),
         ("2027-03-01 9:00", "09:00"),
-        ("2027/3/1  09:00 UTC", "09:00"),
-        ("2027-03-01 9:30 pm", "21:30"),
-        ("2027-03-01 12am", "00:00"),
+        ("2027-03-01  09:00 UTC", "09:00"),
+        ("2027-03-01 09:00 UTC-11", "20:00"),
+        ("2027-W09-1T09", "09:00"),
         ("2027-03-01t09:00z", "09:00"),
         ("2027-03-01 09:00 UTC+1", "08:00"),
         ("2027-03-01 09:00 +0530", "03:30"),
@@ -60,6 +60,10 @@ def test_a_time_is_read_as_meant(text, utc):
         " 930",
         " 25:00",
         " 13:00 pm",
+        " 9:30 pm",
+        " 12am",
+        " 9:00p UTC",
+        " 09:30.5",
         " 09:00+15:00",
     ],
 )
@@ -78,9 +82,8 @@ def test_a_time_without_a_date_is_the_next_one_where_that_makes_sense():
         read_time("2027", now)
 
 
-def test_only_our_own_routes_take_a_date_with_slashes():
-    assert parse_time("start", "2027/03/01", slashes=True) == datetime(2027, 3, 1)
-    with pytest.raises(Invalid, match="hyphens"):
+def test_a_date_with_slashes_is_refused_with_an_example():
+    with pytest.raises(Invalid, match="such as 2026-01-31"):
         parse_time("changes-since", "2027/03/01")
 
 
