@@ -16,7 +16,6 @@ from jetbridge import limits
 from jetbridge.config.fleet_fields import Section, read_yaml
 from jetbridge.config.named_sections import section_name
 from jetbridge.errors import InvalidFleet
-from jetbridge.files.textfile import NotText, read_text
 from jetbridge.model.fleet import (
     DISCOVERY_MODES,
     HYPERVISOR_CALLS,
@@ -80,7 +79,7 @@ def templates() -> Mapping[str, Template]:
     found = {}
     for entry in sorted(folder.iterdir(), key=lambda item: item.name):
         if entry.name.endswith(".yaml"):
-            section = Section(entry.name, "", read_yaml(entry.name, entry.read_text()))
+            section = Section(entry.name, "", read_yaml(entry.name, entry.read_bytes()))
             name = entry.name.removesuffix(".yaml")
             description = section.required("description", section.text("description"), "text")
             numa = _numa(section.section("numa")) if section.has("numa") else None
@@ -93,12 +92,10 @@ def templates() -> Mapping[str, Template]:
 def load_fleet(path: Path) -> Fleet:
     """Read and validate a fleet file. Raises ``InvalidFleet`` with the file, location, value and fix."""
     try:
-        text = read_text(path)
+        data = path.read_bytes()
     except OSError as error:
         raise InvalidFleet(path=path, reason=f"can't be read: {error.strerror or error}") from error
-    except NotText as error:
-        raise InvalidFleet(path=path, reason=str(error)) from error
-    return parse_fleet(read_yaml(str(path), text), path)
+    return parse_fleet(read_yaml(str(path), data), path)
 
 
 def parse_fleet(content: object, path: Path) -> Fleet:

@@ -27,10 +27,14 @@ T = TypeVar("T", bound=str)
 Value = TypeVar("Value")
 
 
-def read_yaml(path: str, text: str) -> Any:
+def read_yaml(path: str, data: bytes) -> Any:
     """Parse YAML, keeping scalars as text. An empty value or unquoted null becomes None. Raises ``InvalidFleet``."""
     try:
-        node = yaml.compose(text, Loader=yaml.SafeLoader)
+        node = yaml.compose(data, Loader=yaml.SafeLoader)
+    except yaml.reader.ReaderError as error:
+        raise InvalidFleet(
+            path=path, reason=f"is not UTF-8 text at byte {error.position}; save the file as UTF-8"
+        ) from error
     except yaml.YAMLError as error:
         raise InvalidFleet(path=path, reason=f"is not valid YAML: {' '.join(str(error).split())}") from error
     except RecursionError as error:

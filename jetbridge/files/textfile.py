@@ -2,17 +2,11 @@
 
 from __future__ import annotations
 
-import codecs
+import io
 import re
 from pathlib import Path
 
-# UTF-32 comes first: its little-endian mark starts with that of UTF-16.
-_ENCODINGS = (
-    (codecs.BOM_UTF32_LE, "utf-32"),
-    (codecs.BOM_UTF32_BE, "utf-32"),
-    (codecs.BOM_UTF16_LE, "utf-16"),
-    (codecs.BOM_UTF16_BE, "utf-16"),
-)
+import webencodings
 
 
 class NotText(ValueError):
@@ -30,21 +24,17 @@ def read_text(path: Path) -> str:
 
 
 def decode(data: bytes, errors: str = "strict") -> str:
-    """Return the text with LF line ends and no byte-order mark. Without a mark, the encoding is UTF-8.
+    """Return the text with LF line ends. It is UTF-8, unless a byte-order mark says UTF-16.
 
     ``errors`` is as in ``bytes.decode``. Raises ``NotText``.
     """
-    encoding = next((name for mark, name in _ENCODINGS if data.startswith(mark)), "utf-8")
     try:
-        text = _normalise(data.decode(encoding, errors))
+        text, _ = webencodings.decode(data, "utf-8", errors)
     except UnicodeDecodeError as error:
-        line = _normalise(data[: error.start].decode(encoding, "replace")).count("\n") + 1
-        raise NotText(line, f"byte 0x{data[error.start]:02x} is not {encoding.upper()} text") from None
-    if errors == "strict" and "\0" in text:
-        raise NotText(text.count("\n", 0, text.index("\0")) + 1, "a NUL byte is not UTF-8 text")
+        cause = f"byte 0x{error.object[error.start]:02x} is not {error.encoding.upper()} text"
+        raise NotText(error.object.count(b"\n", 0, error.start) + 1, cause) from None
+    text = io.StringIO(text, newline=None).read()
+    if errors == "strict" and (stray := re.search("(?m)\0|^\ufeff", text)):
+        cause = "a NUL byte is not UTF-8 text" if stray[0] == "\0" else "a second byte-order mark, as in joined files"
+        raise NotText(text.count("\n", 0, stray.start()) + 1, cause)
     return text
-
-
-def _normalise(text: str) -> str:
-    # Concatenated files have a mark at the start of each part.
-    return re.sub("(?m)^\ufeff+", "", re.sub(r"\r+\n|\r", "\n", text))

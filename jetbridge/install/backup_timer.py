@@ -13,6 +13,7 @@ from pydantic import BaseModel, ConfigDict, ValidationError
 
 from jetbridge.errors import JetbridgeError
 from jetbridge.files.backup_notes import BackupNotes
+from jetbridge.files.textfile import decode
 from jetbridge.install import machine
 from jetbridge.install.plan import CONFIG, UNITS, PlannedFile
 from jetbridge.install.shipped import program, unit_argument
@@ -198,4 +199,4 @@ def _write(file: PlannedFile) -> None:
 
 def read_password(file: Path) -> str:
     """Read the file as restic would."""
-    return file.read_text(encoding="utf-8-sig", errors="surrogateescape").strip()
+    return decode(file.read_bytes(), "surrogateescape").strip()

@@ -14,7 +14,6 @@ from types import MappingProxyType
 import yaml
 
 from jetbridge.errors import Forbidden, InvalidConfiguration
-from jetbridge.files.textfile import NotText, read_text
 from jetbridge.files.watched import WatchedFile
 from jetbridge.model.context import RequestContext
 from jetbridge.policy.rules import NEED_PASSWORD, RULES
@@ -85,14 +84,19 @@ def policy_source(path: str | None, defaults: Mapping[str, str]) -> Callable[[],
 def read_policy_file(path: Path, defaults: Mapping[str, str] = MappingProxyType({})) -> Policy:
     """Read a YAML or JSON file of overrides. Raises ``InvalidConfiguration``."""
     try:
-        overrides = yaml.safe_load(read_text(path)) or {}
+        overrides = yaml.safe_load(path.read_bytes()) or {}
         if not isinstance(overrides, dict):
             raise ValueError('it is not a mapping. Write lines such as "os_compute_api:servers:create": "role:member"')
         for name, check in overrides.items():
             if not isinstance(name, str) or not isinstance(check, str):
                 raise ValueError(f"rule {name} is {check!r}. Write its name and its check in quotes")
+            if not name.isprintable():
+                raise ValueError(f"rule {name!r} has an invisible character, as joined files can. Type it again")
         loaded = Policy({**defaults, **overrides})
-    except (OSError, NotText, ValueError, yaml.YAMLError) as error:
+    except yaml.reader.ReaderError as error:
+        reason = f"[oslo_policy]policy_file={path} is not UTF-8 text at byte {error.position}; save the file as UTF-8"
+        raise InvalidConfiguration(reason=reason) from None
+    except (OSError, ValueError, yaml.YAMLError) as error:
         raise InvalidConfiguration(reason=f"[oslo_policy]policy_file={path}: {error}") from None
     referenced = set(re.findall(r"rule:([^\s)]+)", " ".join(overrides.values())))
     for name in sorted(overrides.keys() - RULES.keys() - referenced):

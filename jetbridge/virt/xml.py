@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 
 from lxml import etree
 
-from jetbridge.files.textfile import decode
-
 Element = etree._Element
+
+_HARMLESS = ("ERR_INVALID_ENCODING", "ERR_INVALID_CHAR", "ERR_RESERVED_XML_NAME")
+"""virsh prints firmware strings whatever their bytes. The last error is a blank line before the declaration."""
 
 
 def xml_text(text: str) -> str:
@@ -17,10 +19,14 @@ def xml_text(text: str) -> str:
 
 
 def decode_xml(data: bytes) -> str:
-    """Decode a saved document."""
-    text = xml_text(decode(data, "replace"))
-    # The declaration names the encoding of the bytes, which no longer applies.
-    return re.sub(r"\A(\s*)<\?xml\s[^>]*>", r"\1", text)
+    """Return a saved document as text. Raises ``ValueError`` with the parser's message if it is malformed."""
+    parser = etree.XMLParser(resolve_entities=False, no_network=True, load_dtd=False, recover=True)
+    with suppress(etree.XMLSyntaxError):  # the log has it too
+        root = etree.fromstring(data, parser)
+    for error in parser.error_log.filter_from_errors():
+        if error.type_name not in _HARMLESS:
+            raise ValueError(f"is not well-formed XML: {error.message}, line {error.line}")
+    return etree.tostring(root.getroottree(), encoding="unicode")
 
 
 def parse_xml(text: str, *, keep_comments: bool = False) -> Element:

@@ -34,11 +34,12 @@ _DEFAULT_TYPES = (*_NEW_TYPES, "ed25519_sk", "ecdsa_sk")
 
 
 def read_public_key(file: Path) -> str:
+    from jetbridge.files.textfile import decode
     from jetbridge.limits import OFFERED_KEY
 
     try:
-        with file.open(encoding="utf-8-sig", errors="replace") as stream:
-            text = stream.read(OFFERED_KEY.maximum + 1)
+        with file.open("rb") as stream:
+            text = decode(stream.read(4 * OFFERED_KEY.maximum), "replace")
     except OSError as error:
         raise CliError(f"cannot read the public key {file}: {error.strerror}", USAGE) from None
     if not text.lstrip().startswith(("ssh-", "ecdsa-", "sk-")) or "PRIVATE KEY" in text:

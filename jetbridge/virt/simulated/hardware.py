@@ -6,6 +6,7 @@ documents are requested.
 
 from __future__ import annotations
 
+import codecs
 import hashlib
 import uuid
 from collections.abc import Mapping, Sequence
@@ -164,10 +165,12 @@ def _read_files(files: tuple[tuple[Path, int, int], ...]) -> _Recording:
     for path, _, _ in files:
         if path.name.startswith("._"):  # macOS metadata
             continue
-        text = texts[path.name.lower()] = decode_xml(path.read_bytes())
+        data = path.read_bytes()
+        if path.name == "domcapabilities.xml" and len(data) <= len(codecs.BOM_UTF8):
+            continue  # `virsh domcapabilities` leaves an empty file if the hypervisor has none
         try:
-            # `virsh domcapabilities` leaves an empty file if the hypervisor has none.
-            if (text or path.name != "domcapabilities.xml") and parse_xml(text).tag == "device":
+            text = texts[path.name.lower()] = decode_xml(data)
+            if parse_xml(text).tag == "device":
                 documents.append((path.name, text))
         except ValueError as error:
             raise InvalidFleet(path=path, reason=f"{error}; save the document again, or remove it") from error

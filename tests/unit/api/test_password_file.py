@@ -13,7 +13,7 @@ def read(tmp_path, text, encoding="utf-8"):
     return read_password_file(tmp_path / "users")
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-32"])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 @pytest.mark.parametrize("end", ["\n", "\r\n", "\r"])
 def test_byte_order_marks_and_line_ends_do_not_change_the_users(tmp_path, encoding, end):
     assert list(read(tmp_path, f"zoë:{HASH}:lab:member{end}ops:{HASH}:lab:admin{end}", encoding)) == ["zoë", "ops"]
@@ -22,6 +22,13 @@ def test_byte_order_marks_and_line_ends_do_not_change_the_users(tmp_path, encodi
 def test_another_encoding_is_refused_with_the_line(tmp_path):
     with pytest.raises(InvalidConfiguration, match="users: line 2: byte 0xeb is not UTF-8"):
         read(tmp_path, f"# users\nzoë:{HASH}:lab:member", "latin-1")
+
+
+def test_utf_32_and_joined_files_are_refused_with_the_cause(tmp_path):
+    with pytest.raises(InvalidConfiguration, match=r"line 1: a NUL byte .* save the file as UTF-8"):
+        read(tmp_path, f"ops:{HASH}:lab:member", "utf-32")
+    with pytest.raises(InvalidConfiguration, match="line 2: a second byte-order mark"):
+        read(tmp_path, f"# users\n\ufeffops:{HASH}:lab:member", "utf-8-sig")
 
 
 def test_a_misspelt_role_names_the_nearest_one(tmp_path, caplog):

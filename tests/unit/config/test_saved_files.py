@@ -6,6 +6,7 @@ import pytest
 from oslo_config import cfg
 
 from jetbridge.cli.machine.configuration import announce_outside_services
+from jetbridge.cli.member.ssh_keys import read_public_key
 from jetbridge.config.fleet import expand_names, load_fleet
 from jetbridge.config.loader import load_settings
 from jetbridge.config.options import lookup
@@ -13,6 +14,8 @@ from jetbridge.config.outside import outside_services, without_outside_services
 from jetbridge.config.overrides import apply_overrides
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, InvalidFleet
+from jetbridge.install.backup_timer import read_password
+from jetbridge.policy.engine import read_policy_file
 from jetbridge.scheduler.filters.unsupported import require_filters
 from jetbridge.virt.capabilities import host_resources
 from jetbridge.virt.simulated.hardware import hardware_of
@@ -112,6 +115,35 @@ def test_a_fleet_and_its_documents_load_in_any_form(save, encoding, end):
     (host,) = load_fleet(save("fleet.yaml", text, encoding, end)).hosts
     assert list(hardware_of(host).parts) == ["0000:01:00.0"]
     assert apply_overrides(Settings(), host.config, "fleet").pci_alias == ("b",)
+
+
+@every_encoding
+def test_a_public_key_is_read_in_any_form(save, encoding, end):
+    assert read_public_key(save("key.pub", "ssh-ed25519 AAAA zoë\n", encoding, end)) == "ssh-ed25519 AAAA zoë\n"
+
+
+@every_encoding
+def test_a_repositorys_password_is_read_in_any_form(save, encoding, end):
+    assert read_password(save("password", "corréct horse\n", encoding, end)) == "corréct horse"
+
+
+@pytest.mark.parametrize("read", [load_fleet, read_policy_file])
+def test_yaml_in_another_encoding_is_refused_with_the_fix(save, read):
+    with pytest.raises((InvalidFleet, InvalidConfiguration), match="not UTF-8 text at byte 5; save the file as UTF-8"):
+        read(save("file.yaml", "# café\n", "latin-1"))
+
+
+def test_the_rule_of_a_joined_policy_file_is_not_silently_dropped(save):
+    with pytest.raises(InvalidConfiguration, match="invisible character"):
+        read_policy_file(save("policy.yaml", '# one\n\ufeffos_compute_api:servers:create: "!"\n', "utf-8-sig"))
+
+
+@pytest.mark.parametrize("text", ["", GPU[:-4], GPU.replace("<product ", "ÿ<product <")])
+def test_a_malformed_document_is_not_guessed(save, text):
+    save("gpu.xml", text, "latin-1")
+    (host,) = load_fleet(save("fleet.yaml", "hosts: [{name: h, nodedevs: .}]")).hosts
+    with pytest.raises(InvalidFleet, match=r"gpu\.xml.*not well-formed"):
+        hardware_of(host)
 
 
 def test_a_damaged_document_is_named_instead_of_skipped(save):
