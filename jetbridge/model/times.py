@@ -50,7 +50,7 @@ def has_zone(text: str) -> bool:
 
 
 def _parse(text: str) -> tuple[date | None, time]:
-    iso = _SHOWN_ZONE.sub(lambda zone: f"{zone[1] or '+'}{zone[2] or '':0>2}:{zone[3] or '00'}", text.upper())
+    iso = _SHOWN_ZONE.sub(_iso_offset, text.upper())
     day = _DATE.match(iso)
     clock = iso[day.end() if day else 0 :] or "00:00"
     if _MISREAD.search(clock) or not (day or ":" in iso[:3]):
@@ -61,6 +61,11 @@ def _parse(text: str) -> tuple[date | None, time]:
         return day and date.fromisoformat(day[1]), time.fromisoformat(re.sub(" (?=[+Z-])", "", clock))
     except ValueError:
         raise ValueError(_EXAMPLE) from None
+
+
+def _iso_offset(zone: re.Match[str]) -> str:
+    sign, hours, minutes = zone.groups("")
+    return f"{sign or '+'}{hours:0>2}:{minutes:0>2}"
 
 
 def _is_period(text: str) -> bool:

@@ -81,17 +81,22 @@ def policy_source(path: str | None, defaults: Mapping[str, str]) -> Callable[[],
     return cache(partial(Policy, defaults)) if defaults else default_policy
 
 
+def _parse_rules(data: bytes) -> dict[str, str]:
+    overrides = yaml.safe_load(data) or {}
+    if not isinstance(overrides, dict):
+        raise ValueError('it is not a mapping. Write lines such as "os_compute_api:servers:create": "role:member"')
+    for name, check in overrides.items():
+        if not isinstance(name, str) or not isinstance(check, str):
+            raise ValueError(f"rule {name} is {check!r}. Write its name and its check in quotes")
+        if not name.isprintable():
+            raise ValueError(f"rule {name!r} has an invisible character, as joined files can. Type it again")
+    return overrides
+
+
 def read_policy_file(path: Path, defaults: Mapping[str, str] = MappingProxyType({})) -> Policy:
     """Read a YAML or JSON file of overrides. Raises ``InvalidConfiguration``."""
     try:
-        overrides = yaml.safe_load(path.read_bytes()) or {}
-        if not isinstance(overrides, dict):
-            raise ValueError('it is not a mapping. Write lines such as "os_compute_api:servers:create": "role:member"')
-        for name, check in overrides.items():
-            if not isinstance(name, str) or not isinstance(check, str):
-                raise ValueError(f"rule {name} is {check!r}. Write its name and its check in quotes")
-            if not name.isprintable():
-                raise ValueError(f"rule {name!r} has an invisible character, as joined files can. Type it again")
+        overrides = _parse_rules(path.read_bytes())
         loaded = Policy({**defaults, **overrides})
     except yaml.reader.ReaderError as error:
         reason = f"[oslo_policy]policy_file={path} is not UTF-8 text at byte {error.position}; save the file as UTF-8"

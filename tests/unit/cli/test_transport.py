@@ -61,6 +61,7 @@ class Handler(BaseHTTPRequestHandler):
 def running(tls=None):
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
         server.posts = []
+        server.handle_error = lambda request, address: None  # some clients hang up
         if tls:
             server.socket = tls.wrap_socket(server.socket, server_side=True)
         threading.Thread(target=server.serve_forever, args=(0.01,)).start()
