@@ -1,7 +1,4 @@
-"""Compares a verified disk copy between hosts with plain `rsync --sparse` over the same SSH server.
-
-The verification opens a second SSH session. That fixed cost raises the ratio for a small disk.
-"""
+"""Compares a disk's copy through a host's TLS relay with `rsync --sparse` over SSH."""
 
 from __future__ import annotations
 
@@ -18,9 +15,9 @@ from pathlib import Path
 from typing import Any
 
 from benchmarks.measure import report, rss_mb
+from jetbridge.tls.certificates import new_link_certificate
 from jetbridge.virt.libvirt.connection import LibvirtConnection
-from jetbridge.virt.storage import Remote
-from jetbridge.virt.transfer import location
+from jetbridge.virt.storage import Relay, Remote
 from tests.servers.ssh import ssh_command
 
 MIB = 1024**2
@@ -39,7 +36,7 @@ def make_disk(path: Path, data_mb: int) -> None:
 
 
 def measure(folder: Path, data_mb: int, repeat: int) -> dict[str, Any]:
-    remote = Remote("source", ssh_command(folder / "ssh", folder), str(folder))
+    ssh = ssh_command(folder / "ssh", folder)
     seconds = defaultdict(list)
     with (
         closing(LibvirtConnection("test:///default", "source", folder / "source")) as source,
@@ -48,9 +45,16 @@ def measure(folder: Path, data_mb: int, repeat: int) -> dict[str, Any]:
         make_disk(source.disks.root_disk("guest"), data_mb)
         (disk,) = source.disks.export("guest")
         copy = target.disks.root_disk("guest")
-        rsync = ["rsync", "--sparse", f"--rsh={remote.ssh_command}", location(remote, disk.path), str(copy)]
+        rsync = ["rsync", "--sparse", f"--rsh={ssh}", f"source:/{Path(disk.path).relative_to(folder)}", str(copy)]
+
+        def fetch() -> None:
+            tls = new_link_certificate()
+            port, secret = source.disks.relay("guest", disk.name, False, "127.0.0.1", sparse=True, tls=tls)
+            remote = Remote("source", Relay("127.0.0.1", port, secret, tls.certificate))
+            target.disks.fetch(disk, remote, "guest", None, lambda percent: None)
+
         methods = {
-            "jetbridge": lambda: target.disks.fetch(disk, remote, "guest", None, lambda percent: None),
+            "jetbridge": fetch,
             "rsync": lambda: subprocess.run(rsync, check=True),
             "rsync_fsync": lambda: subprocess.run([*rsync, "--fsync"], check=True),
         }

@@ -28,8 +28,8 @@ def handle_export(host: AgentHost, context: RequestContext, payload: payloads.Ex
     _require_owner(host, payload["server_uuid"], payload["storage"])
     with host.hypervisor_span(context, "export_disks", payload["server_uuid"]):
         return {
-            "address": host.settings.migration_inbound_addr.replace("%s", host.name),
-            "root": host.settings.migration_rsync_root,
+            "address": "",
+            "root": "",
             "files": [asdict(file) for file in host.connection.disks.export(payload["storage"])],
             "joined": host.joined,
         }
@@ -143,24 +143,25 @@ def _local_source(
 ) -> _Source:
     """Describe a folder that this host sees itself."""
     exported = handle_export(host, context, request)
-    remote = Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
+    remote = Remote(host.name)
     return _Source([DiskExport(**each) for each in exported["files"]], lambda *_: remote, host.joined, may_link)
 
 
 def _remote_source(host: AgentHost, context: RequestContext, request: payloads.ExportDisks, name: str) -> _Source:
-    """Describe a folder of the host ``name``. A relay replaces SSH if either host is joined, and so has no keys."""
+    """Describe a folder of the host ``name``, whose relay serves the files that are not on shared storage."""
     ask = partial(host.bus.call, context, "compute", source=host.source, server=name)
     exported = ask("export_disks", request)
     files, untrusted = [DiskExport(**each) for each in exported["files"]], exported.get("joined", False)
+    sees_folder = host.connection.folders.owner(request["storage"]) == request["server_uuid"]
     if untrusted:
         _require_own_files(host, request["storage"], files)
-        if host.connection.folders.owner(request["storage"]) != request["server_uuid"]:
+        if not sees_folder:
             # A forged storage ID would make this host copy its own folder of that name.
             files = [replace(file, storage_id="") for file in files]
 
     def connect(file: DiskExport, with_base: bool) -> Remote:
-        if not (untrusted or host.joined):
-            return Remote(exported["address"], host.settings.migration_ssh_command, exported["root"])
+        if sees_folder and not untrusted and file.storage_id == host.connection.disks.storage_id():
+            return Remote(name)
         wanted = {"name": file.name, "with_base": with_base}
         relay = Relay(**ask("open_disk", {**request, **wanted}))
         return Remote(name, relay=relay, min_free_mb=host.settings.min_free_disk_mb)

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from ipaddress import ip_address
 
 from jetbridge.compute.host import AgentHost
+from jetbridge.errors import InvalidConfiguration
 from jetbridge.model.network import is_loopback
 from jetbridge.rpc import replies
 from jetbridge.tls.certificates import new_link_certificate
 from jetbridge.tls.pinned import KeyPair
+from jetbridge.virt.relay import ALL_ADDRESSES
 
 Serve = Callable[[str, KeyPair | None], tuple[int, str]]
 """Opens a one-time port on an address, with TLS if it gets a key. Returns port and secret."""
@@ -16,7 +19,26 @@ Serve = Callable[[str, KeyPair | None], tuple[int, str]]
 
 def offer(host: AgentHost, serve: Serve) -> replies.DataEndpoint:
     """Return the fields of a ``Relay``. A joined host's link has its own TLS, so a loopback relay needs none."""
-    address = host.settings.console_relay_address
+    address = host.settings.migration_inbound_addr
+    if host.joined or "%s" in address:  # the host has no agent on a machine of its own, whose name would stand there
+        return _offer(serve, host.settings.console_relay_address, host.settings.console_relay_address)
+    try:
+        return _offer(serve, address, _local_address(address))
+    except InvalidConfiguration as error:
+        reason = f"[libvirt]migration_inbound_addr={address}: {error.__cause__}. Use an address or a name of this host"
+        raise InvalidConfiguration(reason=reason) from error
+
+
+def _offer(serve: Serve, address: str, local_address: str) -> replies.DataEndpoint:
     tls = None if is_loopback(address) else new_link_certificate()
-    port, secret = serve(address, tls)
+    port, secret = serve(local_address, tls)
     return {"address": address, "port": port, "secret": secret, "certificate": tls.certificate if tls else None}
+
+
+def _local_address(address: str) -> str:
+    """Return where to listen. A name can mean another address here: Debian maps a machine's own to 127.0.1.1."""
+    try:
+        ip_address(address)
+    except ValueError:
+        return address if is_loopback(address) else ALL_ADDRESSES
+    return address

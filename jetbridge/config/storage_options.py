@@ -81,21 +81,8 @@ class StorageOptions:
     migration_inbound_addr: str = text(
         "[libvirt]migration_inbound_addr",
         "%s",
-        "The name or address at which other hosts reach this host over SSH. %s stands for the host's name.",
+        "The name or address at which other hosts and the conductors fetch disks and volumes from an agent that uses "
+        "the database. Each copy uses TLS and a temporary port. %s stands for the machine's name.",
         "a host name or an IP address",
         type=types.String(regex=r"^[\w%:][\w%:.-]*$"),
-    )
-    migration_ssh_command: str = text(
-        "[libvirt]migration_ssh_command",
-        "ssh",
-        "The SSH command for copying a disk from another host.",
-        "a command such as ssh -i /etc/jetbridge/migration-key",
-        type=types.String(regex=r"\S"),
-    )
-    migration_rsync_root: str = text(
-        "[libvirt]migration_rsync_root",
-        "/",
-        "The folder to which `rrsync -ro` in this host's authorized_keys confines other hosts.",
-        "an absolute path such as /var/lib/jetbridge/instances",
-        type=types.String(regex=r"^/"),
     )

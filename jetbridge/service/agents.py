@@ -356,7 +356,7 @@ def local_agent(resources: AgentResources, settings: Settings, state_dir: Path) 
     )
     if name != machine:
         logger.warning("This machine is now called %s. It stays host %s, with its servers", machine, name)
-        # Other hosts can resolve only the new name.
+    if settings.transport_url:  # in one process, no disk has to leave the machine unless a link carries it
         settings = replace(settings, migration_inbound_addr=settings.migration_inbound_addr.replace("%s", machine))
     host = open_local_host(name, settings, state_dir)
     return resources.agent(

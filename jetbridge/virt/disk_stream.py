@@ -59,7 +59,7 @@ def _send_sparse(file: BinaryIO, peer: socket.socket) -> None:
         memoryview(bytearray(_EXTENT.size + _CHUNK)),
     )
     peer.sendall(_SPARSE_MARK + _SIZE.pack(status.st_size))
-    for offset, length in _allocated_chunks(file.fileno(), status.st_size):
+    for offset, length in allocated_chunks(file.fileno(), status.st_size):
         data = buffer[_EXTENT.size :][:length]
         if os.preadv(file.fileno(), [data], offset) != length:
             raise OSError("the file has shrunk")
@@ -71,7 +71,7 @@ def _send_sparse(file: BinaryIO, peer: socket.socket) -> None:
     peer.sendall(end + digest.digest())
 
 
-def _allocated_chunks(descriptor: int, size: int) -> Iterator[tuple[int, int]]:
+def allocated_chunks(descriptor: int, size: int) -> Iterator[tuple[int, int]]:
     """Yield the offset and length of each chunk outside the file's holes."""
     end = 0
     while end < size:

@@ -29,8 +29,6 @@ def needed_programs(arch: str = platform.machine()) -> Sequence[Program]:
         Program(("libvirtd", "virtqemud"), "libvirt-daemon-system", "guests", essential=True),
         Program((f"qemu-system-{arch}", "qemu-kvm"), qemu, "guests", essential=True),
         Program(("qemu-img",), "qemu-utils", "disks", essential=True),
-        Program(("rsync",), "rsync", "resizes and moves"),
-        Program(("ssh",), "openssh-client", "moves between hosts"),
         Program(("mkfs.ext4",), "e2fsprogs", "ephemeral disks"),
         Program(("mkswap",), "util-linux", "swap disks"),
         Program(("dnsmasq",), "dnsmasq-base", "the default network"),

@@ -13,6 +13,7 @@ from contextlib import suppress
 
 from jetbridge.errors import InvalidConfiguration
 
+ALL_ADDRESSES = ""
 CONNECT_SECONDS = 30.0
 SECRET_SECONDS = 5.0
 DRAIN_SECONDS = 60.0
@@ -26,8 +27,10 @@ def serve_once(address: str, serve: Callable[[socket.socket], None], close: Call
     ``close`` runs at the end, also if nobody connects.
     """
     secret = secrets.token_hex()
+    both_families = address == ALL_ADDRESSES and socket.has_dualstack_ipv6()
+    family = socket.AF_INET6 if both_families or ":" in address else socket.AF_INET
     try:
-        listener = socket.create_server((address, 0), family=socket.AF_INET6 if ":" in address else socket.AF_INET)
+        listener = socket.create_server((address, 0), family=family, dualstack_ipv6=both_families)
     except OSError as error:
         close()
         reason = f"[vnc]server_proxyclient_address={address}: {error}. Use an address of the server's host"
@@ -50,8 +53,10 @@ def connect_to(address: str, port: int, secret: str) -> socket.socket:
     try:
         peer = socket.create_connection((address, port), SECRET_SECONDS)
     except OSError as error:
-        fix = "Set [vnc]server_proxyclient_address on each controller, and on each host that has not joined"
-        raise OSError(f"cannot reach {address}: {error}. {fix}") from error
+        raise OSError(
+            f"cannot reach {address}, port {port}: {error}. Check its firewall, and [libvirt]migration_inbound_addr on"
+            " a host that uses the database, or [vnc]server_proxyclient_address on a joined host's controller"
+        ) from error
     peer.sendall(secret.encode())
     peer.settimeout(None)
     return peer

@@ -86,14 +86,12 @@ class Relay:
 
 @dataclass(frozen=True)
 class Remote:
-    """A host to copy from. ``root`` is the folder that rrsync confines the SSH key to.
+    """A host to copy from. Without ``relay``, this host sees the files itself.
 
-    ``relay`` replaces SSH. It serves the disk, and then its image if the target lacks that.
+    The relay serves the disk, and then its image if the target lacks that.
     """
 
     address: str
-    ssh_command: str = "ssh"
-    root: str = "/"
     relay: Relay | None = None
     min_free_mb: int | None = None
 

@@ -1,6 +1,7 @@
-"""Copying, growing and snapshotting disks: simulated, as qcow2 on shared storage, and as qcow2 over SSH."""
+"""Copying, growing and snapshotting disks: simulated, as qcow2 on shared storage, and as qcow2 through a relay."""
 
 import os
+import socket
 import subprocess
 import uuid
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -10,27 +11,26 @@ from functools import partial
 import pytest
 
 from jetbridge.compute import disks, space
-from jetbridge.errors import HypervisorError
+from jetbridge.errors import HypervisorError, InvalidConfiguration
 from jetbridge.files.space import measure
 from jetbridge.image.files import FolderImages
 from jetbridge.image.store import TINY_ID, ImageDirectory
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.space import GIB
 from jetbridge.service.agents import image_files
+from jetbridge.tls.certificates import new_link_certificate
 from jetbridge.virt import disk_stream
 from jetbridge.virt.connection import DiskRequest
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 from jetbridge.virt.simulated.disks import read_data, write_data
 from jetbridge.virt.storage import Remote
-from jetbridge.virt.transfer import TransferFailed, copy_verified
+from jetbridge.virt.transfer import copy_verified
 from tests.records import running_operation
-from tests.servers.ssh import ssh_command
 from tests.unit.compute.conftest import CONTEXT, bench
 
 __all__ = ["bench"]
 
-SSH = pytest.param("ssh", marks=pytest.mark.slow)
-on_every_storage = pytest.mark.parametrize("hosts", ["simulated", "shared", SSH], indirect=True)
+on_every_storage = pytest.mark.parametrize("hosts", ["simulated", "shared", "relay"], indirect=True)
 on_both_hypervisors = pytest.mark.parametrize("hosts", ["simulated", "shared"], indirect=True)
 
 
@@ -45,7 +45,7 @@ class Hosts:
         self.source, self.target, self.server = source, target, server
         self.images = source.image_files.directory
         self.images.install_builtin()
-        source.bus.serve("compute", {"export_disks": partial(disks.handle_export, source)}, server=source.name)
+        self.serve()
         self.disk = self.create("old", TINY_ID)
         self.copied = target.connection.disks.root_disk("new")
         assert not self.is_marked(self.disk)
@@ -53,6 +53,15 @@ class Hosts:
             assert qemu_io(self.disk, "write -P 7 100M 64k")
         else:
             write_data(self.disk, "marker")
+
+    def serve(self, change_reply=dict, **settings):
+        """Serve the source's calls. ``change_reply`` gets each relay's description."""
+        source = replace(self.source, settings=replace(self.source.settings, **settings))
+        handlers = {
+            "export_disks": partial(disks.handle_export, source),
+            "open_disk": lambda context, payload: change_reply(disks.handle_open(source, context, payload)),
+        }
+        source.bus.serve("compute", handlers, server=source.name)
 
     def create(self, storage, image_id, size_gb=2):
         self.source.connection.folders.create(storage, self.server.uuid)
@@ -76,11 +85,8 @@ def hosts(request, bench, tmp_path):
     if request.param != "simulated":
         folder = tmp_path / "state a"
         source = replace(source, connection=LibvirtConnection("test:///default", "h1", folder))
-        if request.param == "ssh":
+        if request.param == "relay":
             folder = tmp_path / "state b"
-            command = ssh_command(tmp_path / "ssh", tmp_path)
-            source = replace(source, settings=replace(source.settings, migration_rsync_root=str(tmp_path)))
-            target = replace(target, settings=replace(target.settings, migration_ssh_command=command))
         target = replace(target, connection=LibvirtConnection("test:///default", "h2", folder))
     yield Hosts(source, target, harness.server())
     source.connection.close()
@@ -123,16 +129,62 @@ def test_a_cancelled_copy_leaves_no_file(hosts):
     assert hosts.files() == set()
 
 
-@pytest.mark.parametrize("hosts", [SSH], indirect=True)
-@pytest.mark.parametrize(
-    ("file", "message"), [("known", "Host key verification failed"), ("authorized", "Permission denied")]
-)
-def test_both_sides_of_a_transfer_are_authenticated(hosts, tmp_path, file, message):
+@pytest.fixture
+def name_of_source(monkeypatch):
+    """A name that means 127.0.1.1 on its own machine, as on Debian, and another of its addresses elsewhere."""
+    resolve = socket.getaddrinfo
+    monkeypatch.setattr(socket, "getaddrinfo", lambda name, *more: resolve({"h1.test": "127.0.0.2"}[name], *more))
+    return "h1.test"
+
+
+@pytest.mark.parametrize("hosts", ["relay"], indirect=True)
+def test_a_disk_arrives_with_tls_from_the_inbound_address(hosts, name_of_source):
+    relays = []
+    hosts.serve(lambda relay: relays.append(relay) or relay, migration_inbound_addr=name_of_source)
+    hosts.copy()
+    assert hosts.is_marked(hosts.copied)
+    assert [(relay["address"], bool(relay["certificate"])) for relay in relays] == [(name_of_source, True)]
+
+
+@pytest.mark.parametrize("hosts", ["relay"], indirect=True)
+@pytest.mark.parametrize("field", ["certificate", "secret"])
+def test_both_sides_of_a_transfer_are_authenticated(hosts, name_of_source, field):
     assert not disks.is_reachable(hosts.target, hosts.server, "old")
-    (tmp_path / "ssh" / file).write_text("")
-    with pytest.raises(HypervisorError, match=f"{message}.*migration_ssh_command"):
+    wrong = {"certificate": new_link_certificate().certificate, "secret": "0" * 64}
+    hosts.serve(lambda relay: {**relay, field: wrong[field]}, migration_inbound_addr=name_of_source)
+    with pytest.raises(HypervisorError, match="CERTIFICATE_VERIFY_FAILED" if field == "certificate" else "EOF|reset"):
         hosts.copy()
     assert hosts.files() == set()
+
+
+@pytest.mark.parametrize("hosts", ["relay"], indirect=True)
+def test_a_relay_that_cannot_be_opened_or_reached_names_its_option(hosts):
+    hosts.serve(migration_inbound_addr="192.0.2.1")
+    with pytest.raises(InvalidConfiguration, match=r"migration_inbound_addr=192\.0\.2\.1: .*Cannot assign"):
+        hosts.copy()
+    hosts.serve(lambda relay: {**relay, "address": "127.0.0.3"}, migration_inbound_addr="127.0.0.2")
+    with pytest.raises(HypervisorError, match=r"cannot reach 127\.0\.0\.3, .*firewall.*migration_inbound_addr"):
+        hosts.copy()
+    assert hosts.files() == set()
+
+
+@pytest.mark.parametrize("hosts", ["shared"], indirect=True)
+def test_shared_storage_opens_no_relay(hosts):
+    hosts.serve(migration_inbound_addr="192.0.2.1")
+    hosts.copy()
+    assert hosts.is_marked(hosts.copied)
+
+
+@pytest.mark.parametrize("hosts", ["relay"], indirect=True)
+def test_a_copy_that_an_earlier_release_began_with_rsync_is_completed(hosts):
+    hosts.disk.with_name("nvram.fd").write_bytes(b"variables")
+    hosts.target.connection.folders.create("new", hosts.server.uuid)
+    hosts.copied.with_name("nvram.fd").write_bytes(b"variables")
+    (staging := hosts.copied.with_name(".staging-k3x9a_1b")).mkdir()
+    (staging / ".disk.Qh27Zc").write_bytes(hosts.disk.read_bytes()[:4096])
+    hosts.copy()
+    assert hosts.is_marked(hosts.copied)
+    assert hosts.files() == {hosts.disk.name, "nvram.fd"}
 
 
 @on_both_hypervisors
@@ -225,12 +277,21 @@ def test_a_disk_above_the_image_size_limit_is_shelved_and_restored(hosts):
     assert (hosts.images.get(image_id).virtual_size, hosts.is_marked(restored)) == (1500 * GIB, True)
 
 
+def test_a_local_copy_keeps_holes_and_makes_them_of_zeros(tmp_path):
+    source, copy = tmp_path / "source", tmp_path / "copy"
+    source.write_bytes(bytes(8 << 20) + b"data")
+    os.truncate(source, 64 << 20)
+    copy_verified(str(source), copy, lambda percent: None)
+    assert copy.read_bytes() == source.read_bytes()
+    assert copy.stat().st_blocks * 512 <= 1 << 20
+
+
 def test_a_copy_that_differs_from_its_source_is_refused(tmp_path):
     source = tmp_path / "source"
     source.write_bytes(b"a" * 4096)
-    with pytest.raises(TransferFailed, match="different checksum"):
+    with pytest.raises(OSError, match="differs from it"):
         copy_verified(
-            str(source), None, tmp_path / "copy", lambda percent: percent == 100 and source.write_bytes(b"b" * 4096)
+            str(source), tmp_path / "copy", lambda percent: percent == 100 and source.write_bytes(b"b" * 4096)
         )
 
 

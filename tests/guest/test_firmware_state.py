@@ -23,7 +23,6 @@ from lab.small_linux import COMMAND_LINE, READY, small_linux
 from tests.guest.hardware import NV_DEFINE, NV_READ, NV_WRITE, TPM_FUNCTION
 from tests.guest.two_hosts import upload
 from tests.servers.ports import free_port
-from tests.servers.ssh import ssh_command
 from tests.system.cloud import Cloud
 from tests.system.guest_state import audit_text
 from tests.system.moves import Guest, post
@@ -46,12 +45,12 @@ echo "boot=$boot $found."
 class TwoHosts:
     """Each agent reaches its libvirt's TPM state through the privileged helper, as under the shipped units."""
 
-    def __init__(self, stack, folder, monkeypatch):
+    def __init__(self, stack, monkeypatch):
         self.hosts, self.monkeypatch = [stack.enter_context(private_host()) for _ in range(2)], monkeypatch
         self.cloud, self.port, self.settings = Cloud(self.hosts[0].folder), free_port(), []
         self.cloud.deadline = 900
         glance = f"http://127.0.0.1:{self.port}/image"
-        for number, (host, other) in enumerate((self.hosts, self.hosts[::-1])):
+        for host in self.hosts:
             instances, libvirt = (
                 host.folder / "state/instances",
                 LibvirtFirmware.system(host.folder / "var/lib/libvirt"),
@@ -59,13 +58,8 @@ class TwoHosts:
             stack.enter_context(
                 serving(host.folder / "helper", Machine(Settings, LocalHostFiles(), instances, libvirt))
             )
-            ssh = ssh_command(folder / str(number), other.folder / "state/instances")
             settings = Settings(virt_type="qemu", service_down_time=900, glance_endpoint_override=glance)
-            self.settings.append(
-                replace(
-                    settings, connection_uri=host.uri, migration_rsync_root=str(instances), migration_ssh_command=ssh
-                )
-            )
+            self.settings.append(replace(settings, connection_uri=host.uri))
         stack.callback(self.cloud.stop)
 
     def start(self, system_name):
@@ -85,9 +79,9 @@ class TwoHosts:
 
 
 @pytest.fixture
-def pair(tmp_path, monkeypatch):
+def pair(monkeypatch):
     with ExitStack() as stack:
-        yield TwoHosts(stack, tmp_path, monkeypatch)
+        yield TwoHosts(stack, monkeypatch)
 
 
 def next_boot(guest, previous):

@@ -10,7 +10,6 @@ from jetbridge.service.agents import local_agent
 from jetbridge.service.allinone import AllInOne
 from lab.private_host import private_host
 from tests.servers.ports import free_port
-from tests.servers.ssh import ssh_command
 from tests.system.cloud import Cloud
 from tests.system.moves import post
 
@@ -22,29 +21,23 @@ def hosts(host):
 
 
 @pytest.fixture
-def cloud(hosts, tmp_path):
+def cloud(hosts):
     port = free_port()
     common = Settings(
         virt_type="qemu", service_down_time=600, glance_endpoint_override=f"http://127.0.0.1:{port}/image"
     )
 
-    def settings(name, other):
-        return replace(
-            common,
-            host=name,
-            connection_uri=hosts[name].uri,
-            migration_rsync_root=str(hosts[name].folder / "state/instances"),
-            migration_ssh_command=ssh_command(tmp_path / name, hosts[other].folder / "state/instances"),
-        )
+    def settings(name):
+        return replace(common, host=name, connection_uri=hosts[name].uri)
 
     cloud = Cloud(hosts["h1"].folder)
     cloud.deadline = 300
-    cloud.service = AllInOne(settings("h1", "h2"), None, cloud.state, port=port)
+    cloud.service = AllInOne(settings("h1"), None, cloud.state, port=port)
     cloud.url = cloud.service.start()
     try:
         (state := hosts["h2"].folder / "state").mkdir()
         agents = cloud.service.agents
-        agents.start([local_agent(agents._resources, settings("h2", "h1"), state)])
+        agents.start([local_agent(agents._resources, settings("h2"), state)])
         headers = {"OpenStack-API-Version": "compute 2.96"}
         cloud.client = httpx.Client(base_url=f"{cloud.url}/compute/v2.1", headers=headers, timeout=cloud.deadline)
         cloud.wait_hosts_reported()

@@ -1,4 +1,4 @@
-"""Disk operations on qcow2 files, with qemu-img, rsync and libvirt's backup jobs."""
+"""Disk operations on qcow2 files, with qemu-img and libvirt's backup jobs."""
 
 from __future__ import annotations
 

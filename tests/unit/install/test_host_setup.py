@@ -59,9 +59,9 @@ def test_an_image_folder_that_cannot_be_created_names_the_option_and_the_fix(tmp
 
 def test_missing_programs_make_one_install_line(tmp_path):
     for program in needed_programs():
-        if program.package not in ("rsync", "swtpm-tools"):
+        if program.package not in ("mdevctl", "swtpm-tools"):
             folder = tmp_path / program.folders[-1].lstrip("/")
             folder.mkdir(parents=True, exist_ok=True)
             (folder / program.names[-1]).touch()
     missing = missing_programs(LocalHostFiles(tmp_path))
-    assert install_command(missing) == "apt install --no-install-recommends rsync swtpm-tools"
+    assert install_command(missing) == "apt install --no-install-recommends swtpm-tools mdevctl"
