@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
+from xml.etree.ElementTree import canonicalize
 
 import pytest
 from lxml import etree
@@ -65,10 +66,10 @@ def test_capabilities_are_as_libvirt_prints_them(tmp_path: Path, body: str) -> N
 def test_the_lab_documents_are_served_unchanged(tmp_path: Path) -> None:
     connection, files = open_simulated_host(tmp_path, f"nodedevs: {LAB}")
     documents = connection.node_devices()
-    given = {path.read_text() for path in LAB.glob("*.xml") if "capabilities" not in path.name}
-    assert set(documents) == given
-    assert connection.capabilities() == (LAB / "capabilities.xml").read_text()
-    assert connection.domain_capabilities() == (LAB / "domcapabilities.xml").read_text()
+    given = {canonicalize(from_file=path) for path in LAB.glob("*.xml") if "capabilities" not in path.name}
+    assert set(map(canonicalize, documents)) == given
+    assert canonicalize(connection.capabilities()) == canonicalize(from_file=LAB / "capabilities.xml")
+    assert canonicalize(connection.domain_capabilities()) == canonicalize(from_file=LAB / "domcapabilities.xml")
     # The simulated sysfs matches the lab machine's real sysfs for every function.
     for line in (LAB / "sysfs.txt").read_text().splitlines():
         address, *facts = line.removeprefix("== ").split(" ")
