@@ -82,7 +82,8 @@ def test_a_time_without_a_date_is_the_next_one_where_that_makes_sense():
         read_time("2027", now)
 
 
-def test_a_date_with_slashes_is_refused_with_an_example():
+def test_only_our_own_routes_take_a_date_with_slashes():
+    assert parse_time("start", "2027/03/01", slashes=True) == datetime(2027, 3, 1)
     with pytest.raises(Invalid, match="such as 2026-01-31"):
         parse_time("changes-since", "2027/03/01")
 

@@ -148,8 +148,8 @@ def _groupings(text: str) -> list[Grouping]:
 def _period(start: str | None, end: str | None) -> tuple[datetime, datetime]:
     """Return the period, cut off at the present. The default is the current month."""
     now = utcnow()
-    first = parse_time("start", start) or datetime(now.year, now.month, 1)
-    last = min(parse_time("end", end) or now, now)
+    first = parse_time("start", start, slashes=True) or datetime(now.year, now.month, 1)
+    last = min(parse_time("end", end, slashes=True) or now, now)
     if first > last:
         raise Invalid(
             f"The period starts at {timestamp(first)}, after its end at {timestamp(last)}. Give an earlier start."
