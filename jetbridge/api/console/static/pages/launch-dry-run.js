@@ -12,9 +12,18 @@ import { VOLUME } from "./launch-storage.js";
 const MAX_HOSTS = 8;
 const DECISIVE = "[name=flavor], [name=image], [name=count], [name=wait], [name=duration]";
 
-/** A create leaves a wait that is no duration to filter plug-ins, so a typo would pass. @param {Record<string, string>} values */
-export async function checkWait({ flavor, wait }) {
-  if (wait?.trim() && can("jetbridge:servers:explain")) await get(`${OURS}/dry-run`, { flavor, wait });
+/**
+ * Has the API check the wait and the duration, and shows the field that it refuses. This comes before a new key pair.
+ * A create would also pass a wait that is no duration on to filter plug-ins.
+ * @param {Record<string, string>} values
+ */
+export async function checkWait(values) {
+  const given = ["wait", "duration"].filter((name) => values[name]?.trim());
+  for (const name of can("jetbridge:servers:explain") ? given : [])
+    await get(`${OURS}/dry-run`, { flavor: values.flavor, [name]: values[name].trim() }).catch((error) => {
+      if (error.status === 400) showField(name);
+      throw error;
+    });
 }
 
 /** Returns the API's refusal of a field, such as a duration that is only half typed. @param {unknown} error */
@@ -74,10 +83,11 @@ function fitNotice(result) {
   return notice("good", summary, hosts.length > 0 && `On ${hosts.join(", ")}${others}.`, ...fixes(result));
 }
 
-function showDuration() {
-  const input = /** @type {HTMLInputElement} */ (document.querySelector("[name=duration]"));
-  input.closest("details")?.setAttribute("open", "");
-  input.focus();
+/** @param {string} name */
+function showField(name) {
+  const input = /** @type {HTMLInputElement | null} */ (document.querySelector(`[name=${name}]`));
+  input?.closest("details")?.setAttribute("open", "");
+  input?.focus();
 }
 
 /** @param {DryRunView} result @param {boolean} willWait */
@@ -91,7 +101,11 @@ function shortageNotice(result, willWait) {
     "info",
     title,
     `${subject} will wait in the queue, and start by itself.`,
-    sentence?.remedy === "launch_for" && [sentence.advice, " ", button("Set duration", showDuration, "plain")],
+    sentence?.remedy === "launch_for" && [
+      sentence.advice,
+      " ",
+      button("Set duration", () => showField("duration"), "plain"),
+    ],
     detail(details),
   );
 }
