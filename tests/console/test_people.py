@@ -40,7 +40,7 @@ def test_a_move_and_a_removal_show_what_stays_and_a_namesake_is_asked_about(page
     button(page, "Edit: mo").click()
     submit(page, "Save", {"Project": "vision"})
     expect(row(page, "train-mo")).to_contain_text("Left behind")
-    expect(page.locator("pre")).to_have_text("jetbridge user reassign mo")
+    expect(button(page, "Reassign: mo")).to_be_visible()
     check_layout(page, "user-moved")
 
     visit(page, cloud, "users")
@@ -50,7 +50,7 @@ def test_a_move_and_a_removal_show_what_stays_and_a_namesake_is_asked_about(page
     submit(page, "Delete")
     expect(page.locator(".heading")).to_contain_text("kimRemoved")
     expect(row(page, "train-kim")).to_contain_text("kimHolds 1 GPU")
-    expect(page.locator("pre").first).to_have_text("jetbridge user reassign kim --to USER")
+    expect(button(page, "Reassign: kim")).to_be_visible()
     check_layout(page, "user-removed")
     link(page, "Users").click()
     expect(row(page, "1 server, 1 volume")).to_have_text("kim1 server, 1 volumeHolds 1 GPU")

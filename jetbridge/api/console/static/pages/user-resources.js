@@ -1,9 +1,10 @@
-// What one person owns, and the commands for what they have left behind.
+// What one person owns, and how to pass it on.
 
-import { badge, card, code, empty, hint, link, mono, notice, table } from "../components/ui.js";
+import { badge, card, empty, hint, link, mono, notice, table } from "../components/ui.js";
 import { get, OURS, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { counted, quoted, time } from "../lib/format.js";
+import { counted, time } from "../lib/format.js";
+import { reassignButton } from "./user-reassign.js";
 
 /** @param {string} id @returns {Promise<UserResources>} */
 export const loadResources = (id) => get(url(OURS, "users", id, "resources"));
@@ -57,18 +58,18 @@ export function resourceCards(owned) {
 
 /** @param {UserResources} owned */
 function nextSteps(owned) {
-  const reassign = `jetbridge user reassign ${quoted(owned.name)}`;
-  const hasWork = movable(owned).some((each) => each.left_behind);
-  if (owned.project) {
-    const text = `This moves their servers and volumes to project ${owned.project}. It shows its plan, and asks.`;
-    return hasWork && card("Bring their work along", h("div", "stack", h("p", "", text), code(reassign)));
+  const hasLeftWork = movable(owned).some((each) => each.left_behind);
+  const reassign = movable(owned).length + owned.images.length > 0 && reassignButton(owned, hasLeftWork);
+  /** @param {string} text */
+  const offer = (text) => reassign && h("p", "", `${text} You see the plan first.`);
+  if (!owned.project) {
+    const text = "Give their servers and volumes to a colleague, or only free their GPUs.";
+    return card("Left to do", h("div", "stack", offer(text), secretsNotice(owned.name)), reassign);
   }
-  const steps = [
-    hasWork && [h("p", "", "Give their servers and volumes to a colleague:"), code(`${reassign} --to USER`)],
-    gpuBadge(owned) && [h("p", "", "Or only stop their servers, and cancel their reservations:"), code(reassign)],
-    secretsNotice(owned.name),
-  ];
-  return card("Left to do", h("div", "stack", steps));
+  const [title, text] = hasLeftWork
+    ? ["Bring their work along", `Move their servers and volumes to project ${owned.project}, or give them away.`]
+    : ["Before they leave", "Give their servers and volumes to a colleague."];
+  return reassign && card(title, offer(text), reassign);
 }
 
 /** @param {UserResources} owned */
