@@ -40,6 +40,9 @@ def test_volumes_servers_and_images_of_one_name_are_told_apart(page, cloud):
     boxes = page.get_by_role("group", name="Attach volumes").locator("label")
     expect(boxes.first).to_have_text(labels[0])
     assert sorted(boxes.all_inner_texts()) == sorted(labels)
+    image = page.get_by_role("combobox", name="Image")
+    expect(image.locator("option:checked")).to_have_text("mine")
+    expect(image.locator("option").last).to_have_text("mine of ann")
     check_layout(page, "launch-owners")
 
     visit(page, cloud, f"servers/{servers['member']}")

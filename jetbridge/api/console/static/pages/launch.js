@@ -3,7 +3,7 @@
 import { durationField, statedIn } from "../components/durations.js";
 import { fitBadge, flavorLimits, flavorSummary, loadCapacity, noFlavors } from "../components/flavors.js";
 import { byId, field, form, number, options, shownFor } from "../components/forms.js";
-import { addImageButton, loadImages } from "../components/images.js";
+import { addImageButton, imageChoices, loadImages } from "../components/images.js";
 import { loadKeys } from "../components/keys.js";
 import { live } from "../components/live.js";
 import { chosenGroups, groupBoxes, loadGroups } from "../components/network.js";
@@ -92,7 +92,7 @@ function launchForm({ query, signal }, [offered, images, recipes, keys, storage,
   const waitHelp = h("span", "");
   const software = recipeFields(recipes);
   const listed = images.filter((each) => !each.hidden || each.id === query.get("image"));
-  const sources = [...byId(listed), ...bootVolumes(storage.volumes)];
+  const sources = [...imageChoices(listed), ...bootVolumes(storage.volumes)];
   const fallback = listed.find((each) => !each.iso)?.id;
   const image = imageField(sources, offered.images, query.get("image"), fallback, software.forNewServer);
   let isWaitEdited = false;

@@ -3,7 +3,7 @@
 import { durationField, statedIn } from "../components/durations.js";
 import { flavorLimits, flavorSummary, loadCapacity, releasesOnStop } from "../components/flavors.js";
 import { byId, checkbox, dialog, field, message, number, options, select } from "../components/forms.js";
-import { loadImages } from "../components/images.js";
+import { imageChoices, loadImages } from "../components/images.js";
 import { jobWarning } from "../components/job-warning.js";
 import { refreshAll } from "../components/live.js";
 import { keepPassword, newPassword } from "../components/passwords.js";
@@ -252,7 +252,7 @@ const ACTIONS = {
     fields: async (server) => [
       field(
         "Image",
-        h("select", { name: "imageRef", required: true }, options(byId(await loadImages()), server.image.id)),
+        h("select", { name: "imageRef", required: true }, options(imageChoices(await loadImages()), server.image.id)),
       ),
       field(
         "Ephemeral disk and TPM",

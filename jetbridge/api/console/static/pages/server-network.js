@@ -116,7 +116,11 @@ export function accessCard(server, signal) {
       ]);
     return (
       rows.length > 0 &&
-      card("Network access", table(["Address", "Security groups", ""], rows), link("Rules", ["network"]))
+      card(
+        "Network access",
+        table(["Address", "Security groups", ""], rows),
+        link("Rules", ["network"], { project: project_id }),
+      )
     );
   }
   return session.embedded.routed && can("get_port") && can("get_security_group") && watched(signal, load, render);
