@@ -17,7 +17,7 @@ from jetbridge.queueing.decisions import Cause, Grant, ReservationPlacement
 from jetbridge.queueing.entries import UNDATED, Booking
 from jetbridge.queueing.planner import Planner
 from jetbridge.queueing.policy import with_promises
-from jetbridge.queueing.state import Reservation, State
+from jetbridge.queueing.state import Reservation, Shape, State
 from jetbridge.queueing.timetable import Timetable
 from jetbridge.queueing.waits import shortage
 
@@ -49,11 +49,18 @@ def grant(state: State, wanted: Reservation, count: int) -> Grant:
                 table, wanted._replace(start=start, end=start + duration), count
             ):
                 return Grant((), start, Cause.BUSY)
-    now = {host: Booking(demand, 0, 1, Cause.RESERVED) for host, demand in demands.items()}
-    if sum(_count_fitting(Calendar(table.hosts[host]), now[host], count) for host in demands) < count:
+    if count_on_empty_hosts(table, wanted.shape, count) < count:
         return Grant((), None, shortage(state, wanted.shape) or Cause.NEVER)
     reason = _refusal(table, wanted, UNDATED - 1, UNDATED, count)
     return Grant((), None, Cause.UNFIT if reason else Cause.BUSY, reason=reason)
+
+
+def count_on_empty_hosts(table: Timetable, shape: Shape, limit: int) -> int:
+    """Count the servers that the hosts in service could hold if they were empty, up to ``limit``."""
+    count = 0
+    for host, demand in table.demands(shape):
+        count += _count_fitting(Calendar(table.hosts[host]), Booking(demand, 0, 1, Cause.RESERVED), limit - count)
+    return count
 
 
 def _grant(table: Timetable, wanted: Reservation, count: int) -> Grant | None:

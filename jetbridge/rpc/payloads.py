@@ -280,6 +280,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "serve_queue": Method(Empty),
         "forecast_queue": Method(Servers, replies.QueueForecast, (2, 0)),
         "reserve": Method(Reserve, replies.Grant, version=(1, 1)),
+        "count_reservable": Method(RequestSpecs, replies.Capacity),
         "change_reservation": Method(ChangeReservation, replies.Change),
         "review_reservations": Method(Empty),
         "promised_disk": Method(PromisedDisk, replies.PromisedDisk),

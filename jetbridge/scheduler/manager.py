@@ -136,6 +136,7 @@ class SchedulerManager:
             "serve_queue": lambda context, payload: self.queue.wake(),
             "forecast_queue": self._forecast.handle_forecast,
             "reserve": self._reservations.handle_reserve,
+            "count_reservable": self._reservations.handle_count,
             "change_reservation": self._reservations.handle_change,
             "review_reservations": self._reservations.handle_review,
             "promised_disk": self._growth.handle_promised_disk,

@@ -91,3 +91,17 @@ class ServerActivity(LoadSummary, GuestState):
 class ServerActivities(TypedDict):
     loads: dict[str, ServerActivity]
     """By the server's ID."""
+
+
+class ReservableFlavor(TypedDict):
+    id: str
+    name: str
+    models: dict[str, int]
+    vcpus: int
+    memory_mb: int
+    most: int
+    """The number of servers that the empty hosts and the caller's quota could hold."""
+
+
+class ReservableFlavors(TypedDict):
+    flavors: list[ReservableFlavor]

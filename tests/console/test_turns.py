@@ -1,5 +1,6 @@
 """Taking turns on one GPU: release, the queue and reservations."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -177,6 +178,25 @@ def test_a_refused_reservation_offers_the_earliest_time_and_the_timeline_shows_b
     assert second["width"] == pytest.approx(3 * first["width"], rel=0.05)
     confirm(page, "Delete", "Delete: paper")
     expect(timeline(page).locator(".label")).to_have_text(["thesis member"])
+
+
+def test_only_a_reservation_that_can_work_is_offered(page, cloud):
+    cloud.flavor("spot", GPU | {"jetbridge:preemptible": "true"})
+    cloud.flavor("pair", {"pci_passthrough:alias": "GPU:2"})
+    cloud.flavor("huge", GPU, ram=2**24)
+    cloud.flavor("plain", {})
+    boot_as(cloud, "member", "holder")  # a GPU in use can be reserved for later
+    sign_in(page, cloud, "member", "queue")
+    button(page, "Reserve GPUs").click()
+    dialog = page.get_by_role("dialog")
+    expect(dialog.locator("option")).to_have_text([re.compile(r"^patient "), re.compile(r"^t4\.x1 ")])
+    expect(dialog.get_by_label("Servers")).to_have_attribute("max", "1")
+    check_layout(page, "reserve-offers")
+    button(dialog, "Cancel").click()
+
+    cloud.client.put(f"{cloud.url}/jetbridge/v1/quotas/vision", json={"limits": {"GPU": 0}}).raise_for_status()
+    button(page, "Reserve GPUs").click()
+    expect(dialog).to_contain_text("No flavor can be reserved")
 
 
 def test_the_dialogs_of_someone_elses_reservation_name_its_owner(page, cloud):

@@ -15,6 +15,7 @@ from jetbridge.api.compute.server_requests import UserData
 from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.compute.servers import find
 from jetbridge.api.console import client_wheel, flavor_devices, fleet, journeys, timeline
+from jetbridge.api.console.reservable import reservable_flavors
 from jetbridge.api.console.revision import revision_of
 from jetbridge.api.fields import Body
 from jetbridge.api.host_names import SHOW_HOST
@@ -53,6 +54,7 @@ from jetbridge.views.console import (
     ImageChoices,
     ImageOwner,
     NetworkChoices,
+    ReservableFlavors,
     ServerActivities,
     ServerOwners,
     ServerRevision,
@@ -219,6 +221,12 @@ def gpu_timeline(call: ComputeCall, names: NamesOf, span: timeline.Span = "days"
     places = server_sentences.forecast_if_available(services, call.context, use.queue)
     viewer = timeline.Viewer(call.context, names, shows_names, call.allowed("jetbridge:hosts:list"))
     return timeline.view(use, use.expected(places), viewer, span, utcnow(), allows_reservations=allows_reservations)
+
+
+@router.get("/reservable", dependencies=[needs("jetbridge:reservations:list")], **returns(ReservableFlavors))
+def reservable(call: ComputeCall) -> ReservableFlavors:
+    """List the ``flavors`` that the form for a reservation offers."""
+    return {"flavors": reservable_flavors(call)}
 
 
 @router.get("/usage", dependencies=[needs("jetbridge:usage")], **returns(UsagePage))

@@ -22,13 +22,15 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, Forbidden, LimitReached
+from jetbridge.limits import RESERVED_SERVERS
 from jetbridge.model.context import RequestContext
 from jetbridge.model.reservation import Reservation, whole_length
 from jetbridge.model.time_limit import format_duration
 from jetbridge.queueing.decisions import Cause, Grant, ReservationPlacement
-from jetbridge.queueing.reservations import grant, latest_stop, review, with_end
+from jetbridge.queueing.reservations import count_on_empty_hosts, grant, latest_stop, review, with_end
 from jetbridge.queueing.state import Reservation as PolicyReservation
 from jetbridge.queueing.state import State
+from jetbridge.queueing.timetable import Timetable
 from jetbridge.quota import demand
 from jetbridge.quota.reserved import require_within
 from jetbridge.quota.resources import Allowance
@@ -92,6 +94,13 @@ class Reservations:
         reservation_notices.created(conn, context, new, now)
         _store_review(conn, replace(view.state, reservations=[*placed, to_policy(new, kind)]))
         return {"granted": True, "earliest": None, "reason": ""}
+
+    def handle_count(self, context: RequestContext, payload: payloads.RequestSpecs) -> replies.Capacity:
+        """Return the most servers that a reservation of each request could have at any time."""
+        view = self.reader.read([request_specs.from_json(spec) for spec in payload["specs"]])
+        table = Timetable(view.state)
+        counts = [count_on_empty_hosts(table, kind.shape, RESERVED_SERVERS.maximum) for kind in view.asked]
+        return {"capacity": [{"fits": count, "reason": None} for count in counts]}
 
     def handle_change(self, context: RequestContext, payload: payloads.ChangeReservation) -> replies.Change:
         """Move a reservation's end, unless that breaks a promise. Raises ``Conflict``, ``Forbidden`` and ``OverQuota``."""

@@ -27,6 +27,7 @@ type Results = {
   "GET /jetbridge/v1/console/loads": ServerActivities;
   "GET /jetbridge/v1/console/networks": NetworkChoices;
   "GET /jetbridge/v1/console/owners": ServerOwners;
+  "GET /jetbridge/v1/console/reservable": ReservableFlavors;
   "GET /jetbridge/v1/console/servers/{}/revision": ServerRevision;
   "GET /jetbridge/v1/console/session": SessionView;
   "GET /jetbridge/v1/console/timeline": TimelineView;
@@ -1829,6 +1830,19 @@ type RequestOverLimit = {
   id: string;
   name: string;
   project: string;
+};
+
+type ReservableFlavor = {
+  id: string;
+  name: string;
+  models: Record<string, number>;
+  vcpus: number;
+  memory_mb: number;
+  most: number;
+};
+
+type ReservableFlavors = {
+  flavors: ReservableFlavor[];
 };
 
 type ReservationList = {

@@ -6,7 +6,7 @@ ROWS = [
     *gets(ANY_USER, f"{J}/console", "/session", "/holdings", "/loads", "/owners", "/images", "/networks"),
     Row(f"GET {J}/console/deletable-images?images=<image>", ANY_USER),
     *gets(ANY_USER, f"{J}/console/client", "", "/wheel"),
-    *gets(ANY_USER, f"{J}/console", "/timeline", "/usage"),
+    *gets(ANY_USER, f"{J}/console", "/timeline", "/usage", "/reservable"),
     Row(f"POST {J}/console/user-data-check", ANY_USER, {"user_data": "IyE="}),
     *gets(PUBLIC, f"{J}/client", "/installer", "/wheel"),
     *gets(READ, f"{J}/console", "/servers/<server>/revision"),

@@ -32,7 +32,7 @@ export const deviceList = (devices) =>
     .map(([name, count]) => `${count} × ${name}`)
     .join(", ");
 
-/** @param {FlavorCapacity} flavor */
+/** @param {Pick<FlavorCapacity, "models" | "vcpus" | "memory_mb">} flavor */
 export const flavorSummary = (flavor) =>
   [deviceList(flavor.models), counted(flavor.vcpus, "vCPU"), size(flavor.memory_mb)].filter(Boolean).join(" · ");
 

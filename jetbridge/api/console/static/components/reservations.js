@@ -1,9 +1,9 @@
 // The dialogs that create, change and delete a reservation.
 
-import { ApiError, can, get, OURS, send, url } from "../lib/api.js";
+import { ApiError, CONSOLE, can, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { duration, localValue, zoneName } from "../lib/format.js";
-import { flavorSummary, loadCapacity } from "./flavors.js";
+import { flavorSummary } from "./flavors.js";
 import { changeButton, field, number, select } from "./forms.js";
 import { jobWarning } from "./job-warning.js";
 import { ownerWarnings } from "./owners.js";
@@ -68,26 +68,37 @@ export function removeButton(booked) {
   );
 }
 
+/** The number of servers is limited to what the chosen flavor could ever have. @param {ReservableFlavor[]} flavors */
+function sizeFields(flavors) {
+  if (!flavors.length)
+    throw new Error(
+      "No flavor can be reserved. It needs GPUs that are in service and within your quota, and must not be preemptible.",
+    );
+  const menu = select(
+    "flavor",
+    flavors.map((each) => [each.id, `${each.name} (${flavorSummary(each)})`]),
+  );
+  const count = number("count", 1);
+  const help = h("span");
+  function showLimit() {
+    const { most } = flavors[menu.selectedIndex];
+    count.max = String(most);
+    help.textContent = `At most ${most}.`;
+  }
+  menu.addEventListener("input", showLimit);
+  showLimit();
+  return h("div", "columns wide-left", field("Flavor", menu), field("Servers", count, help));
+}
+
 export function reserveButton() {
   const start = h("input", { name: "start", type: "datetime-local" });
   async function fields() {
     const { max_duration_seconds: longest, max_advance_seconds: furthest } = await get(RESERVATIONS);
-    const flavors = (await loadCapacity()).filter((each) => Object.keys(each.models).length);
+    const { flavors } = await get(`${CONSOLE}/reservable`);
     start.value = "";
     return [
       field("Reservation name (optional)", h("input", { name: "name", maxlength: 255, autocomplete: "off" })),
-      h(
-        "div",
-        "columns wide-left",
-        field(
-          "Flavor",
-          select(
-            "flavor",
-            flavors.map((each) => [each.id, `${each.name} (${flavorSummary(each)})`]),
-          ),
-        ),
-        field("Servers", number("count", 1)),
-      ),
+      sizeFields(flavors),
       h(
         "div",
         "columns wide-left",
