@@ -157,6 +157,7 @@ def _hosts(section: Section, config: Options, path: Path) -> list[FleetHost]:
         if not _HOST_NAME.fullmatch(name):
             section.refuse("name", "may hold letters, digits, dots, dashes, underscores, and ranges such as [001-004]")
     section.where = f"host {pattern}"
+    section.separator = " "
     host = _host(section, config, path)
     section.done()
     return [replace(host, name=name) for name in names]

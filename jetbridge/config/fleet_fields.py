@@ -82,9 +82,10 @@ class _Converter:
 class Section:
     """A mapping in the file, read field by field. ``done`` refuses the keys that were not read."""
 
-    def __init__(self, path: str, where: str, value: object) -> None:
+    def __init__(self, path: str, where: str, value: object, separator: str = ".") -> None:
         self.path = path
         self.where = where
+        self.separator = separator
         if value is None:
             value = {}
         if not isinstance(value, Mapping):
@@ -93,10 +94,10 @@ class Section:
         self._known: list[str] = []
 
     def _location(self, key: str) -> str:
-        """Return the key's place for errors: ``host gpu1 numa`` directly under a host, and dotted elsewhere."""
+        """Return the key's place for errors, such as ``host gpu1 numa.cells``."""
         if not self.where:
             return key
-        return f"{self.where}{' ' if self.where.startswith('host ') and self.where.count(' ') == 1 else '.'}{key}"
+        return f"{self.where}{self.separator}{key}"
 
     def _refuse(self, place: str, value: object, reason: str) -> NoReturn:
         shown = repr(value) if len(repr(value)) <= 80 else repr(value)[:77] + "..."
@@ -217,7 +218,7 @@ class Section:
 
     def each(self, key: str, read: Callable[[Section, str], Value | None]) -> tuple[Value, ...]:
         """Read each item of a list as ``read`` reads a single value."""
-        values = (read(Section(self.path, self.where, {key: item}), key) for item in self._list(key))
+        values = (read(Section(self.path, self.where, {key: item}, self.separator), key) for item in self._list(key))
         return tuple(value for value in values if value is not None)
 
     def _list(self, key: str) -> list[Any]:
