@@ -99,6 +99,16 @@ def test_a_later_server_is_reached_with_its_login_and_key_also_after_it_is_repla
     assert shell("./guest Train.jetbridge whoami") == f"{LOGIN}\n"
 
 
+def test_a_server_is_reached_with_its_own_key_after_the_pairs_name_was_used_again(teams, home):
+    boot(teams, "older", LOGIN, key_name=key_pair(teams, home, "laptop"))
+    teams.send("DELETE", "/os-keypairs/laptop", user="ana").raise_for_status()
+    shell("cd ~/.ssh; mv laptop earlier; mv laptop.pub earlier.pub")
+    key_pair(teams, home, "laptop")
+    shell("cp ~/.ssh/earlier.pub authorized")
+    new_sshd()
+    assert shell("./guest older.jetbridge whoami") == f"{LOGIN}\n"
+
+
 def test_the_users_settings_for_a_server_are_kept(teams, home):
     boot(teams, "own", "ubuntu")
     assert "\nuser ubuntu\n" in shell("ssh -G own.jetbridge")

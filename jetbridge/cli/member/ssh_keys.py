@@ -80,10 +80,10 @@ def identity_option(key_file: Path | None, public_key: str | None) -> str:
 def identities_for(client: Client, uuid: str) -> list[Path]:
     """Return the file of a server's key, if it is in ~/.ssh. ssh would then skip its default files, so they follow."""
     try:
-        name = client.servers.details(uuid)["key_name"]
-        identity = name and identity_of(client.keypairs.show(name)["public_key"])
-    except CliError:  # the key pair may be a colleague's
+        public_key = client.servers.show(uuid).get("public_key")
+    except CliError:  # a policy may allow the tunnel alone
         return []
+    identity = identity_of(public_key) if public_key else None
     return list(dict.fromkeys([identity, *default_identities()])) if identity else []
 
 

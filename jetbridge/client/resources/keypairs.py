@@ -14,10 +14,6 @@ class KeyPairs(Resource):
     def list(self) -> list[dict[str, Any]]:
         return [each["keypair"] for each in self._session.get(_KEY_PAIRS)["keypairs"]]
 
-    def show(self, name: str) -> dict[str, Any]:
-        pair: dict[str, Any] = self._session.get(f"{_KEY_PAIRS}/{segment(name)}")["keypair"]
-        return pair
-
     def create(self, name: str, public_key: str) -> None:
         self._session.post(_KEY_PAIRS, {"keypair": {"name": name, "public_key": public_key}})
 
