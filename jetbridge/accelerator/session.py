@@ -11,8 +11,6 @@ from keystoneauth1.plugin import BaseAuthPlugin
 from jetbridge.config.sessions import local_adapter, service_adapter, service_auth
 from jetbridge.config.settings import Settings
 
-GROUP = "cyborg"
-
 NEEDS_ENDPOINT = (
     "[cyborg]endpoint_override is not set, and separate services need it for device profiles. In jetbridge.conf, set"
     " it to http://API-HOST:8774/accelerator/v2 for the service in `jetbridge api`, or to the URL of a Cyborg"
@@ -44,10 +42,10 @@ def embedded_adapter(url: str, issue: Callable[[], str], project: str) -> adapte
 
 def external_adapter(settings: Settings) -> adapter.Adapter:
     """Build an adapter from ``[cyborg]``. Raises ``InvalidConfiguration`` naming the missing options."""
-    auth = service_auth(settings, GROUP)
-    if settings.cyborg_auth_type == "password":
+    auth = service_auth(settings.cyborg)
+    if settings.cyborg.auth_type == "password":
         # Cyborg requires a service token to bind and delete.
         auth = service_token.ServiceTokenAuthWrapper(user_auth=auth, service_auth=auth)
-    opened = service_adapter(settings, GROUP, "accelerator", auth)
+    opened = service_adapter(settings.cyborg, "accelerator", auth)
     opened.endpoint_override = opened.endpoint_override and opened.endpoint_override.rstrip("/")
     return opened

@@ -21,7 +21,7 @@ router = APIRouter(prefix=PREFIX, include_in_schema=False)
 
 def is_served(services: ApiServices) -> bool:
     """Return whether the API proxies Placement. One that uses Keystone has its own catalog entry and policy."""
-    return services.placement is not None and services.settings.placement_auth_type != "password"
+    return services.placement is not None and services.settings.placement.auth_type != "password"
 
 
 @router.get("")

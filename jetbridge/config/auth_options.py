@@ -7,12 +7,17 @@ from pathlib import Path
 
 from oslo_config import types
 
-from jetbridge.config.service_options import ServiceUrl, service_options
+from jetbridge.config.service_options import ServiceConnection, ServiceUrl, connection, service_options
 from jetbridge.config.setting import PEM, UserPath, choice, flag, integer, listed, text
 
 KEYSTONE = "keystone_authtoken"
 
-_SERVICE_USER = service_options(KEYSTONE, endpoint="", example="", project_name="The service user's project.")
+_OF_ANY_SERVICE = service_options(KEYSTONE, endpoint="", example="", project_name="The service user's project.")
+_NOT_FOR_KEYSTONE = ("endpoint_override", "auth_type", "valid_interfaces")
+_SERVICE_USER = (
+    *(option for name, option in _OF_ANY_SERVICE.items() if name not in _NOT_FOR_KEYSTONE),
+    choice("[keystone_authtoken]auth_type", "password", "How the service user logs in.", ["password"]),
+)
 
 
 @dataclass(frozen=True)
@@ -51,18 +56,7 @@ class AuthOptions:
     api_enable_instance_password: bool = flag(
         "[api]enable_instance_password", False, "Repeat a request's adminPass in the response. None is ever generated."
     )
-    keystone_authtoken_auth_url: str | None = _SERVICE_USER["auth_url"]
-    keystone_authtoken_username: str | None = _SERVICE_USER["username"]
-    keystone_authtoken_password: str | None = _SERVICE_USER["password"]
-    keystone_authtoken_project_name: str | None = _SERVICE_USER["project_name"]
-    keystone_authtoken_user_domain_name: str = _SERVICE_USER["user_domain_name"]
-    keystone_authtoken_project_domain_name: str = _SERVICE_USER["project_domain_name"]
-    keystone_authtoken_region_name: str | None = _SERVICE_USER["region_name"]
-    keystone_authtoken_cafile: str | None = _SERVICE_USER["cafile"]
-    keystone_authtoken_insecure: bool = _SERVICE_USER["insecure"]
-    keystone_authtoken_auth_type: str = choice(
-        "[keystone_authtoken]auth_type", "password", "How the service user logs in.", ["password"]
-    )
+    keystone_authtoken: ServiceConnection = connection(KEYSTONE, _SERVICE_USER)  # noqa: RUF009
     keystone_authtoken_www_authenticate_uri: str | None = text(
         "[keystone_authtoken]www_authenticate_uri",
         None,

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from oslo_config import types
 
-from jetbridge.config.service_options import service_options
+from jetbridge.config.service_options import ServiceConnection, connection, service_options
 from jetbridge.config.setting import flag, integer, listed, repeated, text
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.pci.nvlink import GROUP_EXAMPLE, MODULES_EXAMPLE, parse_groups, parse_module_ids
@@ -134,18 +134,7 @@ class DeviceOptions:
         "Seconds that a build waits for its accelerator requests to be bound before it fails.",
         read_by_agent=True,
     )
-    cyborg_endpoint_override: str | None = _CYBORG["endpoint_override"]
-    cyborg_auth_type: str = _CYBORG["auth_type"]
-    cyborg_auth_url: str | None = _CYBORG["auth_url"]
-    cyborg_username: str | None = _CYBORG["username"]
-    cyborg_password: str | None = _CYBORG["password"]
-    cyborg_project_name: str | None = _CYBORG["project_name"]
-    cyborg_user_domain_name: str = _CYBORG["user_domain_name"]
-    cyborg_project_domain_name: str = _CYBORG["project_domain_name"]
-    cyborg_region_name: str | None = _CYBORG["region_name"]
-    cyborg_valid_interfaces: tuple[str, ...] = _CYBORG["valid_interfaces"]
-    cyborg_cafile: str | None = _CYBORG["cafile"]
-    cyborg_insecure: bool = _CYBORG["insecure"]
+    cyborg: ServiceConnection = connection("cyborg", _CYBORG.values())  # noqa: RUF009
 
 
 def read_nvlink_options(settings: DeviceOptions) -> tuple[tuple[Partition, ...], dict[int, str]]:

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from pathlib import Path
+from typing import Any
 
 from oslo_config import cfg
 
@@ -158,7 +159,7 @@ def _unused_physnet_sections(settings: Settings, assigned: _Assigned) -> Iterato
 
 
 def _unused_keystone_section(settings: Settings, assigned: _Assigned) -> Iterator[Finding]:
-    if settings.keystone_authtoken_auth_url and settings.auth_strategy != "keystone":
+    if settings.keystone_authtoken.auth_url and settings.auth_strategy != "keystone":
         location = _last_location(assigned, "[keystone_authtoken]auth_url")
         cause = f"section [keystone_authtoken] has no effect: [api]auth_strategy is {settings.auth_strategy}"
         if settings.auth_strategy == "none":
@@ -276,8 +277,9 @@ def _apply(settings: Settings, setting: Setting, entries: Sequence[Entry]) -> Se
     value = parse_value(setting, [entry.value for entry in entries])
     files = dict.fromkeys(str(entry.path) for entry in (entries if setting.multi else entries[-1:]))
     origins = {**settings.origins, (setting.group, setting.name): ", ".join(files)}
-    name = setting.field
+    settings = replace(settings, origins=origins)
     if named := family_of(setting.group):
         family, suffix = named
-        name, value = family.field, family.with_option(getattr(settings, family.field), suffix, name, value)
-    return replace(settings, **{name: value}, origins=origins)
+        sections: Any = family.with_option(getattr(settings, family.field), suffix, setting.field, value)
+        return replace(settings, **{family.field: sections})
+    return setting.set_in(settings, value)

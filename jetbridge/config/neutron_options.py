@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from oslo_config import cfg, types
 
-from jetbridge.config.service_options import service_options
+from jetbridge.config.service_options import ServiceConnection, connection, service_options
 from jetbridge.config.setting import declare, flag, integer, listed, text
 
 GROUP = "neutron"
@@ -34,18 +34,7 @@ _NEUTRON = service_options(
 
 @dataclass(frozen=True)
 class NeutronOptions:
-    neutron_endpoint_override: str | None = _NEUTRON["endpoint_override"]
-    neutron_auth_type: str = _NEUTRON["auth_type"]
-    neutron_auth_url: str | None = _NEUTRON["auth_url"]
-    neutron_username: str | None = _NEUTRON["username"]
-    neutron_password: str | None = _NEUTRON["password"]
-    neutron_project_name: str | None = _NEUTRON["project_name"]
-    neutron_user_domain_name: str = _NEUTRON["user_domain_name"]
-    neutron_project_domain_name: str = _NEUTRON["project_domain_name"]
-    neutron_region_name: str | None = _NEUTRON["region_name"]
-    neutron_valid_interfaces: tuple[str, ...] = _NEUTRON["valid_interfaces"]
-    neutron_cafile: str | None = _NEUTRON["cafile"]
-    neutron_insecure: bool = _NEUTRON["insecure"]
+    neutron: ServiceConnection = connection("neutron", _NEUTRON.values())  # noqa: RUF009
     neutron_timeout: int = integer("[neutron]timeout", 30, "Timeout in seconds for requests to Neutron.")
     neutron_physnets: tuple[str, ...] = listed(
         "[neutron]physnets",

@@ -35,7 +35,7 @@ def outside_services(settings: Settings) -> list[OutsideService]:
     found = []
     for name, group, names, optional in candidates:
         for option in filter(None, (options.lookup(group, each) for each in names)):
-            url = getattr(settings, option.field)
+            url = option.value_in(settings)
             origin = settings.origins.get((group, option.name))
             if url and origin and not url.startswith("sqlite"):
                 found.append(OutsideService(name, without_credentials(url), option, origin, optional))
@@ -46,12 +46,10 @@ def outside_services(settings: Settings) -> list[OutsideService]:
 def without_outside_services(settings: Settings) -> Settings:
     """Replace the OpenStack services by the embedded ones, and export no traces."""
     sections = _openstack_sections()
-    defaults = {
-        setting.field: setting.default
-        for setting in options.SETTINGS
-        if setting.group in sections and (setting.group, setting.name) not in options.PER_HOST_OPTIONS
-    }
-    return replace(settings, **defaults, otlp_endpoint=None)
+    for setting in options.SETTINGS:
+        if setting.group in sections and (setting.group, setting.name) not in options.PER_HOST_OPTIONS:
+            settings = setting.set_in(settings, setting.default)
+    return replace(settings, otlp_endpoint=None)
 
 
 def without_credentials(url: str) -> str:

@@ -63,7 +63,7 @@ def apply_overrides(settings: Settings, overrides: Mapping[str, Mapping[str, Any
                 origins[family.prefix + suffix, setting.name] = origin
                 continue
             setting = _setting(section, name, origin)
-            changes[setting.field] = converted(setting, _texts(setting, value, origin), origin)
+            settings = setting.set_in(settings, converted(setting, _texts(setting, value, origin), origin))
             origins[setting.group, setting.name] = origin
     for _, cause, fix in share_errors(changes.get("shares", {})):
         raise InvalidConfiguration(reason=f"{origin}: config: {cause}", fix=fix)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from jetbridge.config.service_options import service_options
+from jetbridge.config.service_options import ServiceConnection, connection, service_options
 from jetbridge.config.setting import Unset, flag, integer, listed, number
 
 
@@ -108,15 +108,4 @@ class SchedulerOptions:
         False,
         "Reserve aggregates with a trait:NAME=required property for flavors and images that require the trait.",
     )
-    placement_endpoint_override: str | None = _PLACEMENT["endpoint_override"]
-    placement_auth_type: str = _PLACEMENT["auth_type"]
-    placement_auth_url: str | None = _PLACEMENT["auth_url"]
-    placement_username: str | None = _PLACEMENT["username"]
-    placement_password: str | None = _PLACEMENT["password"]
-    placement_project_name: str | None = _PLACEMENT["project_name"]
-    placement_user_domain_name: str = _PLACEMENT["user_domain_name"]
-    placement_project_domain_name: str = _PLACEMENT["project_domain_name"]
-    placement_region_name: str | None = _PLACEMENT["region_name"]
-    placement_valid_interfaces: tuple[str, ...] = _PLACEMENT["valid_interfaces"]
-    placement_cafile: str | None = _PLACEMENT["cafile"]
-    placement_insecure: bool = _PLACEMENT["insecure"]
+    placement: ServiceConnection = connection("placement", _PLACEMENT.values())  # noqa: RUF009

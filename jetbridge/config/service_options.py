@@ -2,18 +2,73 @@
 
 from __future__ import annotations
 
+import dataclasses
 import re
+from collections.abc import Iterable
+from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlsplit
 
 from oslo_config import types
 
-from jetbridge.config.setting import PEM, flag, listed, text
+from jetbridge.config.setting import PEM, flag, listed, setting_of, text
+from jetbridge.errors import InvalidConfiguration
 
 AUTH_TYPE = (
     "Authentication method. password: log in to Keystone, whose catalog gives the URL unless endpoint_override is"
     " set. http_basic: send the username and password. none: no authentication."
 )
+
+
+@dataclass(frozen=True)
+class ServiceConnection:
+    """How Jetbridge reaches one OpenStack service. The other fields are the options of ``section``."""
+
+    section: str
+    endpoint_override: str | None = None
+    auth_type: str = "none"
+    auth_url: str | None = None
+    username: str | None = None
+    password: str | None = dataclasses.field(default=None, repr=False)
+    project_name: str | None = None
+    user_domain_name: str = "Default"
+    project_domain_name: str = "Default"
+    region_name: str | None = None
+    valid_interfaces: tuple[str, ...] = ("internal", "public")
+    cafile: str | None = None
+    insecure: bool = False
+
+    @property
+    def is_configured(self) -> bool:
+        """Whether the section names an external service."""
+        return self.endpoint_override is not None or self.auth_url is not None
+
+    @property
+    def verify(self) -> bool | str:
+        """The TLS settings, as the ``verify`` argument of ``requests``."""
+        return False if self.insecure else self.cafile or True
+
+    @property
+    def credentials(self) -> dict[str, Any]:
+        """The arguments of a login to Keystone."""
+        return {
+            "auth_url": self.auth_url,
+            "username": self.username,
+            "password": self.password,
+            "project_name": self.project_name,
+            "user_domain_name": self.user_domain_name,
+            "project_domain_name": self.project_domain_name,
+        }
+
+    def require(self, **options: str | None) -> None:
+        """Raise ``InvalidConfiguration`` if any of these values is not set."""
+        missing = [name for name, value in options.items() if not value]
+        if missing:
+            lines = ", ".join(f"{name} = ..." for name in missing)
+            raise InvalidConfiguration(
+                reason=f"[{self.section}]auth_type = {self.auth_type} needs {' and '.join(missing)}: add {lines} to the"
+                f" section [{self.section}] of a file jetbridge.conf"
+            )
 
 
 class _AnyName(dict[str, str]):
@@ -53,10 +108,17 @@ class ServiceUrl(types.String):
         return value
 
 
+def connection(group: str, options: Iterable[Any]) -> Any:
+    """Declare the field of ``Settings`` that is named like the section ``group``, and holds these of its options."""
+    settings = [setting_of(f"{group}.{option.metadata['setting'].name}", option) for option in options]
+    default = ServiceConnection(group, **{setting.name: setting.default for setting in settings})
+    return dataclasses.field(default=default, metadata={"parts": tuple(settings)})
+
+
 def service_options(
     group: str, *, endpoint: str, example: str, project_name: str, auth_type: str = AUTH_TYPE
 ) -> dict[str, Any]:
-    """Declare the connection options of the section ``group``, and return their fields by option name.
+    """Declare the connection options of the section ``group``, and return them by name, for ``connection``.
 
     ``endpoint``, ``project_name`` and ``auth_type`` are the help texts that differ by service. ``example`` is a sample
     URL.

@@ -9,8 +9,7 @@ import requests
 from keystoneauth1 import adapter, http_basic, identity, noauth, service_token, session, token_endpoint
 from keystoneauth1.plugin import BaseAuthPlugin
 
-from jetbridge.config.settings import Settings
-from jetbridge.errors import InvalidConfiguration
+from jetbridge.config.service_options import ServiceConnection
 from jetbridge.model.context import RequestContext
 
 TIMEOUT_SECONDS = 60.0
@@ -28,28 +27,16 @@ class UnthrottledAdapter(adapter.Adapter):
         return super().request(url, method, rate_semaphore=nullcontext(), **kwargs)
 
 
-def is_configured(settings: Settings, group: str) -> bool:
-    """Return whether the section configures an external service."""
-    return _option(settings, group, "endpoint_override") is not None or _option(settings, group, "auth_url") is not None
-
-
-def verify(settings: Settings, group: str) -> bool | str:
-    """Return the section's TLS settings as the ``verify`` argument of ``requests``."""
-    if _option(settings, group, "insecure"):
-        return False
-    return _option(settings, group, "cafile") or True
-
-
 def service_adapter(
-    settings: Settings, group: str, service_type: str, auth: BaseAuthPlugin, timeout: float = TIMEOUT_SECONDS
+    service: ServiceConnection, service_type: str, auth: BaseAuthPlugin, timeout: float = TIMEOUT_SECONDS
 ) -> adapter.Adapter:
-    """Connect to the service that the section configures."""
+    """Connect to an external service."""
     return UnthrottledAdapter(
-        session.Session(auth, _pooled_connection(), verify=verify(settings, group), timeout=timeout),
+        session.Session(auth, _pooled_connection(), verify=service.verify, timeout=timeout),
         service_type=service_type,
-        endpoint_override=_option(settings, group, "endpoint_override"),
-        interface=list(_option(settings, group, "valid_interfaces")),
-        region_name=_option(settings, group, "region_name"),
+        endpoint_override=service.endpoint_override,
+        interface=list(service.valid_interfaces),
+        region_name=service.region_name,
         raise_exc=False,
     )
 
@@ -70,11 +57,15 @@ def _pooled_connection() -> requests.Session:
     return connection
 
 
-def keystone_password(settings: Settings, group: str) -> identity.Password:
+def keystone_password(service: ServiceConnection) -> identity.Password:
     """Build the section's Keystone password plug-in. Raises ``InvalidConfiguration`` naming the missing options."""
-    require_options(settings, group, "auth_url", "username", "password", "project_name")
-    names = ("auth_url", "username", "password", "project_name", "user_domain_name", "project_domain_name")
-    return identity.Password(**{name: _option(settings, group, name) for name in names})
+    service.require(
+        auth_url=service.auth_url,
+        username=service.username,
+        password=service.password,
+        project_name=service.project_name,
+    )
+    return identity.Password(**service.credentials)
 
 
 def on_behalf_of(context: RequestContext | None, service_user: BaseAuthPlugin) -> BaseAuthPlugin:
@@ -90,29 +81,12 @@ def on_behalf_of(context: RequestContext | None, service_user: BaseAuthPlugin) -
     return caller
 
 
-def service_auth(settings: Settings, group: str) -> BaseAuthPlugin:
+def service_auth(service: ServiceConnection) -> BaseAuthPlugin:
     """Build the plug-in for the section's ``auth_type``. Raises ``InvalidConfiguration`` naming the missing options."""
-    kind, endpoint = _option(settings, group, "auth_type"), _option(settings, group, "endpoint_override")
-    if kind == "password":
-        return keystone_password(settings, group)
-    require_options(settings, group, "endpoint_override")
-    if kind != "http_basic":
-        return noauth.NoAuth(endpoint)
-    require_options(settings, group, "username", "password")
-    return http_basic.HTTPBasicAuth(
-        endpoint, _option(settings, group, "username"), _option(settings, group, "password")
-    )
-
-
-def require_options(settings: Settings, group: str, *names: str) -> None:
-    """Raise ``InvalidConfiguration`` if any of the named options is not set."""
-    missing = [name for name in names if not _option(settings, group, name)]
-    if missing:
-        raise InvalidConfiguration(
-            reason=f"[{group}]auth_type = {_option(settings, group, 'auth_type')} needs {' and '.join(missing)}: add"
-            f" {', '.join(f'{name} = ...' for name in missing)} to the section [{group}] of a file jetbridge.conf"
-        )
-
-
-def _option(settings: Settings, group: str, name: str) -> Any:
-    return getattr(settings, f"{group}_{name}")
+    if service.auth_type == "password":
+        return keystone_password(service)
+    service.require(endpoint_override=service.endpoint_override)
+    if service.auth_type != "http_basic":
+        return noauth.NoAuth(service.endpoint_override)
+    service.require(username=service.username, password=service.password)
+    return http_basic.HTTPBasicAuth(service.endpoint_override, service.username, service.password)

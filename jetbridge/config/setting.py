@@ -13,6 +13,7 @@ import math
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
+from operator import attrgetter
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -31,7 +32,7 @@ PEM = "the path of a PEM file"
 
 @dataclass(frozen=True)
 class Setting:
-    """An option and the ``Settings`` field that holds it."""
+    """An option and the ``Settings`` field that holds it. That of a connection's option is like ``cyborg.username``."""
 
     group: str
     field: str
@@ -56,6 +57,18 @@ class Setting:
     @property
     def label(self) -> str:
         return f"[{self.group}]{self.name}"
+
+    def value_in(self, settings: object) -> Any:
+        return attrgetter(self.field)(settings)
+
+    def set_in(self, settings: T, value: object) -> T:
+        """Return a copy of the dataclass ``settings`` in which this option has the value."""
+        changed: Any = settings
+        field, _, part = self.field.partition(".")
+        if part:
+            value = dataclasses.replace(getattr(settings, field), **{part: value})
+        result: T = dataclasses.replace(changed, **{field: value})
+        return result
 
 
 class Unset(float):
@@ -91,7 +104,10 @@ def setting_of(name: str, declared: Any) -> Setting:
 
 def settings_of(cls: Any) -> tuple[Setting, ...]:
     """Return the options that a dataclass declares."""
-    return tuple(setting_of(field.name, field) for field in dataclasses.fields(cls) if field.metadata)
+    declared = (field for field in dataclasses.fields(cls) if field.metadata)
+    return tuple(
+        setting for field in declared for setting in field.metadata.get("parts") or [setting_of(field.name, field)]
+    )
 
 
 def _declare(

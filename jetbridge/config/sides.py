@@ -69,10 +69,10 @@ def unused_on_host(settings: Settings) -> list[str]:
 def reported(settings: Settings) -> dict[str, dict[str, Any]]:
     """Return the options that a host has set and reports, by section and name."""
     values = [
-        (each.group, each.name, getattr(settings, each.field))
+        (each.group, each.name, each.value_in(settings))
         for each in SETTINGS
         if each.label in _REPORTED
-        and (getattr(settings, each.field) != each.default or (each.group, each.name) in settings.origins)
+        and (each.value_in(settings) != each.default or (each.group, each.name) in settings.origins)
     ]
     values += [
         (family.prefix + name, each.name, getattr(section, each.field))

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from oslo_config import types
 
-from jetbridge.config.service_options import service_options
+from jetbridge.config.service_options import ServiceConnection, connection, service_options
 from jetbridge.config.setting import UserPath, flag, integer, text
 
 _GLANCE = service_options(
@@ -29,18 +29,7 @@ class StorageOptions:
         "the path of a folder",
         type=UserPath(),
     )
-    glance_endpoint_override: str | None = _GLANCE["endpoint_override"]
-    glance_auth_type: str = _GLANCE["auth_type"]
-    glance_auth_url: str | None = _GLANCE["auth_url"]
-    glance_username: str | None = _GLANCE["username"]
-    glance_password: str | None = _GLANCE["password"]
-    glance_project_name: str | None = _GLANCE["project_name"]
-    glance_user_domain_name: str = _GLANCE["user_domain_name"]
-    glance_project_domain_name: str = _GLANCE["project_domain_name"]
-    glance_region_name: str | None = _GLANCE["region_name"]
-    glance_valid_interfaces: tuple[str, ...] = _GLANCE["valid_interfaces"]
-    glance_cafile: str | None = _GLANCE["cafile"]
-    glance_insecure: bool = _GLANCE["insecure"]
+    glance: ServiceConnection = connection("glance", _GLANCE.values())  # noqa: RUF009
     glance_timeout: int = integer(
         "[glance]timeout", 600, "Seconds without data after which a request to the Image API fails."
     )

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from jetbridge.config.service_options import AUTH_TYPE, service_options
-from jetbridge.config.setting import UserPath, integer, settings_of, text
+from jetbridge.config.service_options import AUTH_TYPE, ServiceConnection, connection, service_options
+from jetbridge.config.setting import UserPath, integer, text
 
 GROUP = "cinder"
 
@@ -17,6 +17,20 @@ _CINDER = service_options(
     project_name="For auth_type password: the service project, in which the user has the roles admin and "
     "service: it changes the attachments of other projects' volumes.",
 )
+# These three are checked at the first volume request, so that no [cinder] section keeps a service from starting.
+_UNCHECKED = {
+    "endpoint_override": text(
+        "[cinder]endpoint_override",
+        None,
+        "URL of Cinder's API. With auth_url it can be left to Keystone's catalog. Without a [cinder] section, volumes "
+        "are Jetbridge's own, served under /volume.",
+        "a URL such as http://controller:8776/v3",
+    ),
+    "auth_type": text("[cinder]auth_type", "none", AUTH_TYPE, "none, http_basic or password"),
+    "auth_url": text(
+        "[cinder]auth_url", None, "Keystone, for auth_type password.", "a URL such as http://controller:5000/v3"
+    ),
+}
 
 
 @dataclass(frozen=True)
@@ -30,33 +44,10 @@ class VolumeOptions:
         type=UserPath(),
         read_by_agent=True,
     )
-    # These three are checked at the first volume request, so that no [cinder] section keeps a service from starting.
-    cinder_endpoint_override: str | None = text(
-        "[cinder]endpoint_override",
-        None,
-        "URL of Cinder's API. With auth_url it can be left to Keystone's catalog. Without a [cinder] section, volumes "
-        "are Jetbridge's own, served under /volume.",
-        "a URL such as http://controller:8776/v3",
-    )
-    cinder_auth_type: str = text("[cinder]auth_type", "none", AUTH_TYPE, "none, http_basic or password")
-    cinder_auth_url: str | None = text(
-        "[cinder]auth_url", None, "Keystone, for auth_type password.", "a URL such as http://controller:5000/v3"
-    )
-    cinder_username: str | None = _CINDER["username"]
-    cinder_password: str | None = _CINDER["password"]
-    cinder_project_name: str | None = _CINDER["project_name"]
-    cinder_user_domain_name: str = _CINDER["user_domain_name"]
-    cinder_project_domain_name: str = _CINDER["project_domain_name"]
-    cinder_region_name: str | None = _CINDER["region_name"]
-    cinder_valid_interfaces: tuple[str, ...] = _CINDER["valid_interfaces"]
-    cinder_cafile: str | None = _CINDER["cafile"]
-    cinder_insecure: bool = _CINDER["insecure"]
+    cinder: ServiceConnection = connection(GROUP, (_CINDER | _UNCHECKED).values())  # noqa: RUF009
     cinder_timeout: int = integer("[cinder]timeout", 90, "Seconds after which a request to Cinder fails.")
-
-
-SETTINGS = settings_of(VolumeOptions)
 
 
 def uses_cinder(options: VolumeOptions) -> bool:
     """Return whether any option of [cinder] is set. An incomplete section must not fall back to local volumes."""
-    return any(getattr(options, each.field) != each.default for each in SETTINGS if each.group == GROUP)
+    return (options.cinder, options.cinder_timeout) != (VolumeOptions.cinder, VolumeOptions.cinder_timeout)

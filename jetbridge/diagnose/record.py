@@ -95,9 +95,7 @@ def _replacements(documents: Sequence[str], capabilities: str) -> Iterator[tuple
 def _config(settings: Settings) -> dict[str, dict[str, Any]]:
     config: dict[str, dict[str, Any]] = {}
     for setting in SETTINGS:
-        if _RECORDED_OPTIONS.fullmatch(setting.label) and (value := getattr(settings, setting.field)) != default_of(
-            setting
-        ):
+        if _RECORDED_OPTIONS.fullmatch(setting.label) and (value := setting.value_in(settings)) != default_of(setting):
             config.setdefault(setting.group, {})[setting.name] = value
     for family in (each for each in FAMILIES if each.group != SHARE):  # shares name private folders and projects
         for suffix, section in getattr(settings, family.field).items():

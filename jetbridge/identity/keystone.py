@@ -12,7 +12,6 @@ import requests
 from keystoneauth1 import access, exceptions, identity, loading, session
 from oslo_config import cfg
 
-from jetbridge.config.sessions import require_options, verify
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden, InvalidConfiguration, ServiceUnavailable, Unauthorized
 from jetbridge.identity.name_cache import NameCache
@@ -21,13 +20,13 @@ from jetbridge.identity.users import Principal
 GROUP = "keystone_authtoken"
 TIMEOUT_SECONDS = 30
 NAME_TIMEOUT_SECONDS = 3
-CREDENTIALS = ("auth_url", "username", "password", "project_name", "user_domain_name", "project_domain_name")
 
 
 def configure(conf: cfg.ConfigOpts, group: str, settings: Settings, **more: object) -> None:
     """Put the service user of ``[keystone_authtoken]`` into a library's option group."""
     conf.register_opts(loading.get_auth_plugin_conf_options("password"), group)
-    own = {name: getattr(settings, f"{GROUP}_{name}") for name in (*CREDENTIALS, "cafile", "insecure", "region_name")}
+    user = settings.keystone_authtoken
+    own = {**user.credentials, "cafile": user.cafile, "insecure": user.insecure, "region_name": user.region_name}
     for name, value in {"auth_type": "password", **own, **more}.items():
         # oslo.config expands $name in overrides too.
         conf.set_override(name, value.replace("$", "$$") if isinstance(value, str) else value, group)
@@ -35,27 +34,28 @@ def configure(conf: cfg.ConfigOpts, group: str, settings: Settings, **more: obje
 
 def public_url(settings: Settings) -> str:
     """Return Keystone's address for clients."""
-    return str(settings.keystone_authtoken_www_authenticate_uri or settings.keystone_authtoken_auth_url)
+    return str(settings.keystone_authtoken_www_authenticate_uri or settings.keystone_authtoken.auth_url)
 
 
 class Keystone:
     """Keystone is first contacted by a request. The constructor raises ``InvalidConfiguration``."""
 
     def __init__(self, settings: Settings) -> None:
-        if not settings.keystone_authtoken_auth_url:
+        user = settings.keystone_authtoken
+        if not user.auth_url:
             raise InvalidConfiguration(
                 reason=f"[api]auth_strategy=keystone needs auth_url and a service user in [{GROUP}] of jetbridge.conf."
                 " Without Keystone, use http_basic"
             )
-        require_options(settings, GROUP, *CREDENTIALS)
+        user.require(**user.credentials)
         from keystonemiddleware import auth_token
 
         self.url = public_url(settings)
         self.user_names = NameCache(self._user_name)
         self._member_ids: dict[str, tuple[float, frozenset[str] | None]] = {}
-        self._root = settings.keystone_authtoken_auth_url.rstrip("/").removesuffix("/v3")
-        self._session = session.Session(verify=verify(settings, GROUP), timeout=TIMEOUT_SECONDS)
-        self._service_user = identity.Password(**{name: getattr(settings, f"{GROUP}_{name}") for name in CREDENTIALS})
+        self._root = user.auth_url.rstrip("/").removesuffix("/v3")
+        self._session = session.Session(verify=user.verify, timeout=TIMEOUT_SECONDS)
+        self._service_user = identity.Password(**user.credentials)
         conf = cfg.ConfigOpts()
         conf([], project="jetbridge", default_config_files=[], default_config_dirs=[], use_env=False)
         for group, options in auth_token.list_opts():

@@ -13,10 +13,9 @@ from urllib.parse import quote
 
 from keystoneauth1 import adapter, exceptions, identity, session
 
-from jetbridge.config.sessions import UnthrottledAdapter, verify
+from jetbridge.config.sessions import UnthrottledAdapter
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration, ServiceUnavailable
-from jetbridge.identity.keystone import GROUP
 
 logger = logging.getLogger(__name__)
 
@@ -72,14 +71,14 @@ class UnifiedLimits:
 
     @cached_property
     def _keystone(self) -> adapter.Adapter:
-        settings = self._settings
-        names = ("auth_url", "username", "password", "user_domain_name")
+        keystone = self._settings.keystone_authtoken
         # Keystone shows other projects' limits only to a system-scoped token.
-        user = identity.Password(system_scope="all", **{name: getattr(settings, f"{GROUP}_{name}") for name in names})
+        without_project = {name: value for name, value in keystone.credentials.items() if "project" not in name}
+        user = identity.Password(system_scope="all", **without_project)
         return UnthrottledAdapter(
-            session.Session(user, verify=verify(settings, GROUP), timeout=TIMEOUT_SECONDS),
+            session.Session(user, verify=keystone.verify, timeout=TIMEOUT_SECONDS),
             service_type="identity",
             version="3",
-            interface=settings.keystone_authtoken_interface,
-            region_name=settings.keystone_authtoken_region_name,
+            interface=self._settings.keystone_authtoken_interface,
+            region_name=keystone.region_name,
         )

@@ -15,7 +15,6 @@ from jetbridge.config.settings import Settings
 from jetbridge.errors import Conflict, Forbidden, ImageChecksumMismatch, Invalid, NotFound, ServiceUnavailable
 from jetbridge.model.context import RequestContext
 
-GROUP = "glance"
 CHUNK_BYTES = 1024 * 1024
 CLAIM_HEADER = "X-Jetbridge-Claim"
 """Names the claim whose disk a host uploads. Users never see a claim's UUID. Glance ignores the header."""
@@ -25,8 +24,8 @@ class ImageClient:
     """Raises ``NotFound``, ``Forbidden``, ``Conflict`` or ``Invalid`` for a refusal, otherwise ``ServiceUnavailable``."""
 
     def __init__(self, settings: Settings) -> None:
-        self._auth = service_auth(settings, GROUP)
-        self._adapter = service_adapter(settings, GROUP, "image", self._auth, settings.glance_timeout)
+        self._auth = service_auth(settings.glance)
+        self._adapter = service_adapter(settings.glance, "image", self._auth, settings.glance_timeout)
 
     def get(self, context: RequestContext | None, image_id: str) -> Mapping[str, Any]:
         return dict(self.request(context, "GET", _path(image_id)).json())

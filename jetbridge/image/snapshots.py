@@ -9,11 +9,10 @@ from datetime import datetime
 from functools import cached_property
 from typing import Any
 
-from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import Conflict, NotFound
-from jetbridge.image.client import GROUP, ImageClient
+from jetbridge.image.client import ImageClient
 from jetbridge.image.store import ImageDirectory
 from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, ImageStatus, Visibility
@@ -54,7 +53,7 @@ class Snapshots:
 
     @cached_property
     def _glance(self) -> ImageClient | None:
-        return ImageClient(self.settings) if is_configured(self.settings, GROUP) else None
+        return ImageClient(self.settings) if self.settings.glance.is_configured else None
 
     def create(self, context: RequestContext, image: Image) -> None:
         """Create the image without data, unless it exists."""

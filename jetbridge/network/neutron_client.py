@@ -17,7 +17,6 @@ from jetbridge.model.context import RequestContext
 
 logger = logging.getLogger(__name__)
 
-GROUP = "neutron"
 ROLES = ("admin", "service")
 """Neutron shows provider attributes only to the first, and takes a binding profile only from the second."""
 RETRY_PAUSES = (0.2, 1.0)
@@ -53,9 +52,9 @@ class NeutronClient:
     """Methods raise ``NetworkServiceFailed``. The constructor raises ``InvalidConfiguration``."""
 
     def __init__(self, settings: Settings) -> None:
-        self.url = settings.neutron_endpoint_override or f"the endpoint in the catalog of {settings.neutron_auth_url}"
-        self._auth = service_auth(settings, GROUP)
-        self._adapter = service_adapter(settings, GROUP, "network", self._auth, settings.neutron_timeout)
+        self.url = settings.neutron.endpoint_override or f"the endpoint in the catalog of {settings.neutron.auth_url}"
+        self._auth = service_auth(settings.neutron)
+        self._adapter = service_adapter(settings.neutron, "network", self._auth, settings.neutron_timeout)
 
     def request(self, method: str, path: str, context: RequestContext | None = None, **arguments: Any) -> Any:
         """Send a request as the caller of ``context``, if that has a Keystone token, or else as the service user."""

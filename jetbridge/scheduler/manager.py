@@ -15,7 +15,6 @@ from random import Random
 from typing import Any
 from uuid import uuid4
 
-from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db import aggregates, claims, consumers, origins, pci_devices, request_specs, servers, verdicts
 from jetbridge.db.connection import Connection
@@ -104,7 +103,7 @@ class SchedulerManager:
             with_pools=loader.needs_pools(settings),
             with_io_ops=loader.needs_io_ops(settings),
         )
-        self._external_cyborg = is_configured(settings, "cyborg")
+        self._external_cyborg = settings.cyborg.is_configured
         self._view = None if placement is None else ProviderView(placement.by(SOURCE))
         self._coordinator = Coordinator(database, settings, self._snapshot, self._options, placement)
         self._reader = StateReader(

@@ -12,9 +12,8 @@ from functools import partial
 from jetbridge.accelerator import events
 from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.service import SERVICE_ROLE, AcceleratorService, BoundEvent
-from jetbridge.accelerator.session import GROUP, embedded_adapter, external_adapter
+from jetbridge.accelerator.session import embedded_adapter, external_adapter
 from jetbridge.api.app import create_accelerator_app
-from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.identity.authenticator import Authenticator
@@ -68,7 +67,7 @@ class LoopbackServer:
 
 def external_client(settings: Settings, hops: HopTracer) -> AcceleratorClient | None:
     """Return a client for Cyborg, or None if it is not configured."""
-    return AcceleratorClient(external_adapter(settings), hops) if is_configured(settings, GROUP) else None
+    return AcceleratorClient(external_adapter(settings), hops) if settings.cyborg.is_configured else None
 
 
 def _token(authenticator: Authenticator) -> str:

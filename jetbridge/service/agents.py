@@ -25,14 +25,12 @@ from jetbridge.compute.operations import resume
 from jetbridge.compute.periodic_audit import record_audit
 from jetbridge.compute.reporting.providers import retire_hosts
 from jetbridge.compute.reporting.report_queue import ReportQueue
-from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db import services
 from jetbridge.db.engine import Database
 from jetbridge.db.services import COMPUTE
 from jetbridge.diagnose.handlers import diagnosis_handlers
 from jetbridge.errors import JetbridgeError
-from jetbridge.image.client import GROUP as GLANCE
 from jetbridge.image.client import ImageClient
 from jetbridge.image.files import FolderImages, FolderStore, ImageCache, ImageStore
 from jetbridge.image.store import ImageDirectory
@@ -188,7 +186,7 @@ class AgentResources:
 
 
 def image_files(settings: Settings, images: ImageDirectory, connection: HypervisorConnection) -> ImageFiles:
-    if not is_configured(settings, GLANCE):
+    if not settings.glance.is_configured:
         return FolderImages(images)
     folder = Path(connection.folders.root, IMAGE_CACHE)
     return ImageCache(
@@ -197,7 +195,7 @@ def image_files(settings: Settings, images: ImageDirectory, connection: Hypervis
 
 
 def image_store(settings: Settings, images: ImageDirectory) -> ImageStore:
-    return ImageClient(settings) if is_configured(settings, GLANCE) else FolderStore(images)
+    return ImageClient(settings) if settings.glance.is_configured else FolderStore(images)
 
 
 def _submit(executor: Executor, work: Callable[[], None]) -> None:

@@ -7,7 +7,6 @@ from pathlib import Path
 
 from jetbridge.api.middleware.guards import api_has_tls, check_encrypted, check_listen
 from jetbridge.config.fleet import Fleet
-from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings, naming_origin
 from jetbridge.db import host_credentials, hosts, services
 from jetbridge.db.engine import Database
@@ -15,7 +14,6 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.events import EventSink, no_events
 from jetbridge.pci.alias import parse_aliases
-from jetbridge.placement.session import GROUP as PLACEMENT
 from jetbridge.reasons import some
 from jetbridge.rpc.inprocess import InProcessBus
 from jetbridge.scheduler.manager import SchedulerManager
@@ -68,7 +66,7 @@ class AllInOne(Process):
         check_listen(settings, self._listen)
         check_encrypted(settings, self._listen)
         authenticator = Authenticator.from_settings(settings)
-        embeds_placement = not is_configured(settings, PLACEMENT)
+        embeds_placement = not settings.placement.is_configured
         if embeds_placement and self._port and self._port == self._placement_port:
             raise JetbridgeError(
                 f"--port and --placement-port are both {self._port}: use different ports (--placement-port defaults"

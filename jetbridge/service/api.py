@@ -46,7 +46,7 @@ class ApiProcess(SeparateProcess):
             aliases = parse_aliases(settings.pci_alias, pci_in_placement=settings.pci_in_placement)
         server = HttpServer(self._listen, self._port, Certificate.from_settings(settings))
         self._undo.callback(server.stop)
-        _refuse_placement_loop(settings.placement_endpoint_override, server.port)
+        _refuse_placement_loop(settings.placement.endpoint_override, server.port)
         require_writable(settings.image_dir)
         self._open(server.port)
         with self.state.exclusive("images"):

@@ -167,8 +167,7 @@ class FleetAgents:
         return [
             setting.label
             for setting in SETTINGS
-            if setting.field not in AGENT_FIELDS
-            and getattr(at_startup, setting.field) != getattr(reloaded, setting.field)
+            if setting.field not in AGENT_FIELDS and setting.value_in(at_startup) != setting.value_in(reloaded)
         ]
 
     def _open(self, host: FleetHost) -> ComputeAgent:

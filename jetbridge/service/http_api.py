@@ -10,11 +10,9 @@ from jetbridge.api.app import create_app
 from jetbridge.api.health.admin_notices import FaultWatch
 from jetbridge.api.jetbridge.network_adoption import adopt_if_requested
 from jetbridge.api.services import ApiServices
-from jetbridge.config.sessions import is_configured
 from jetbridge.files.backup_notes import BackupNotes
 from jetbridge.identity.authenticator import Authenticator
 from jetbridge.identity.limits import UnifiedLimits
-from jetbridge.image.client import GROUP as GLANCE
 from jetbridge.image.client import ImageClient
 from jetbridge.model.notice import FAULT_CHECK_SECONDS
 from jetbridge.pci.request import AliasTable
@@ -48,7 +46,7 @@ def start_http_api(
     """
     settings = process.settings
     # [glance] may also name our own Image API, for hosts that do not share the image folder.
-    glance = is_configured(settings, GLANCE) and not process.is_own_url(settings.glance_endpoint_override, server.port)
+    glance = settings.glance.is_configured and not process.is_own_url(settings.glance.endpoint_override, server.port)
     sending = Sending(process, authenticator)
     app = create_app(
         ApiServices(
@@ -94,12 +92,12 @@ def start_http_api(
         process.state.clouds,
         (process.settings.api_public_endpoint or server.base_url).rstrip("/"),
         process.settings.auth_strategy,
-        process.embedded.url if process.embedded else process.settings.placement_endpoint_override,
-        process.settings.neutron_endpoint_override,
-        None if process.accelerators else process.settings.cyborg_endpoint_override,
+        process.embedded.url if process.embedded else process.settings.placement.endpoint_override,
+        process.settings.neutron.endpoint_override,
+        None if process.accelerators else process.settings.cyborg.endpoint_override,
         authenticator.keystone.url if authenticator.keystone else None,
         process.settings.api_ssl_ca_file,
-        volume_url=process.settings.cinder_endpoint_override,
+        volume_url=process.settings.cinder.endpoint_override,
     )
     logger.info(
         "Serving on %s, state in %s, database %s", server.base_url, process.state.path, process.database.shown_url

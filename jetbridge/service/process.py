@@ -22,7 +22,6 @@ from jetbridge.accelerator.session import NEEDS_ENDPOINT
 from jetbridge.compute.network_feed import POLL_SECONDS, NetworkFeed
 from jetbridge.compute.reporting.report_queue import MAX_CONCURRENT_REPORTS
 from jetbridge.config.fleet import Fleet
-from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db import (
     clock,
@@ -50,7 +49,6 @@ from jetbridge.model.events import EventSink, no_events
 from jetbridge.model.span import Span
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.neutron import NeutronPorts
-from jetbridge.network.neutron_client import GROUP as NEUTRON
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import Endpoint, placement_adapter
 from jetbridge.placement.transport import Transport
@@ -196,7 +194,7 @@ class Process:
     @cached_property
     def neutron(self) -> NeutronPorts | None:
         """The configured Neutron, or None for the embedded networks. Raises ``InvalidConfiguration``."""
-        return NeutronPorts(self.settings) if is_configured(self.settings, NEUTRON) else None
+        return NeutronPorts(self.settings) if self.settings.neutron.is_configured else None
 
     # --- start-up steps, in order; stopping reverses them ---
 
@@ -258,7 +256,7 @@ class Process:
         All processes may share one configuration file, so the configured endpoint can be this process itself. Call this
         before ``_open_bus``, so that builds that end during shutdown can still release their accelerators.
         """
-        url = self.settings.cyborg_endpoint_override
+        url = self.settings.cyborg.endpoint_override
         ourselves = port is not None and self.is_own_url(url, port)
         client = None if ourselves else external_client(self.settings, self.hops)
         if client is None and port is not None:

@@ -6,13 +6,11 @@ import logging
 from concurrent.futures import Executor
 from typing import ClassVar
 
-from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db import services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.errors import InvalidConfiguration, NotFound
-from jetbridge.placement.session import GROUP as PLACEMENT
 from jetbridge.rpc.bus import Bus
 from jetbridge.rpc.queues import QueueOptions
 from jetbridge.rpc.rabbit_bus import RabbitBus
@@ -45,7 +43,7 @@ class SeparateProcess(Process):
                 "transport_url = rabbit://USER:PASSWORD@HOST:5672/ in a file jetbridge.conf, or run `jetbridge up`,"
                 " which needs no RabbitMQ"
             )
-        if self.needs_placement and not is_configured(self.settings, PLACEMENT):
+        if self.needs_placement and not self.settings.placement.is_configured:
             raise InvalidConfiguration(
                 reason=f"[placement]endpoint_override is not set, and jetbridge {self.role} needs the Placement that all services share: run"
                 " `jetbridge placement` on one machine, or use an existing Placement, and write endpoint_override ="
@@ -58,7 +56,7 @@ class SeparateProcess(Process):
         self._open_log(self.state.log_of(self.role, number))
         self._open_database(self._prepare)
         self._open_journeys(f"jetbridge-{self.role}", self.name)
-        if is_configured(self.settings, PLACEMENT):  # optional for the API, which reports its status
+        if self.settings.placement.is_configured:  # optional for the API, which reports its status
             self._open_placement()
         self._open_accelerators(port)
         self._open_bus(lambda executor: self._connect(url, executor))

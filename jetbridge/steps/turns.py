@@ -9,7 +9,6 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.db import actions, claims, images, mobility, operations, request_specs, servers, services
 from jetbridge.db.clock import utcnow
@@ -95,7 +94,7 @@ def with_home(
 ) -> RequestSpec:
     """Return the request as one that prefers the server's host, or is confined to it."""
     # NICs may have been attached or detached since the request was stored. Neutron's networks reach every host.
-    nics = () if is_configured(settings, "neutron") else server.networks
+    nics = () if settings.neutron.is_configured else server.networks
     networks = tuple(nic.network for nic in nics if nic.vnic_type is VnicType.NORMAL)
     stays = stay or why_stay(conn, server, settings) is not None
     return replace(spec, networks=networks, home=server.host, force_host=server.host if stays else None)

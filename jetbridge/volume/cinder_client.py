@@ -10,10 +10,9 @@ from typing import Any
 from keystoneauth1 import adapter, exceptions, identity, service_token
 from keystoneauth1.plugin import BaseAuthPlugin
 
-from jetbridge.config.service_options import ServiceUrl
+from jetbridge.config.service_options import ServiceConnection, ServiceUrl
 from jetbridge.config.sessions import on_behalf_of, service_adapter, service_auth
 from jetbridge.config.settings import Settings
-from jetbridge.config.volume_options import GROUP
 from jetbridge.errors import Conflict, Forbidden, Invalid, InvalidConfiguration, NotFound, OverQuota, ServiceUnavailable
 from jetbridge.model.context import RequestContext
 
@@ -31,15 +30,15 @@ class CinderClient:
 
     @cached_property
     def _service(self) -> tuple[BaseAuthPlugin, adapter.Adapter]:
-        settings = self.settings
-        if settings.cinder_auth_type == "v3password":
-            settings = replace(settings, cinder_auth_type="password")
+        cinder = self.settings.cinder
+        if cinder.auth_type == "v3password":
+            cinder = replace(cinder, auth_type="password")
         try:
-            _check(settings)
-            auth = service_auth(settings, GROUP)
+            _check(cinder)
+            auth = service_auth(cinder)
         except InvalidConfiguration as error:
             raise ServiceUnavailable(reason=f"Volumes are unavailable. {error.message}.") from None
-        return auth, service_adapter(settings, GROUP, "block-storage", auth, settings.cinder_timeout)
+        return auth, service_adapter(cinder, "block-storage", auth, self.settings.cinder_timeout)
 
     def request(self, context: RequestContext | None, method: str, path: str, **arguments: Any) -> Any:
         """Send a request as the caller, if that has a Keystone token, or else as the service user."""
@@ -89,13 +88,13 @@ class CinderClient:
             filters["marker"] = page[collection][-1]["id"]
 
 
-def _check(settings: Settings) -> None:
-    if settings.cinder_auth_type not in ("none", "http_basic", "password"):
-        reason = f"[cinder]auth_type = {settings.cinder_auth_type!r}; write none, http_basic or password"
+def _check(cinder: ServiceConnection) -> None:
+    if cinder.auth_type not in ("none", "http_basic", "password"):
+        reason = f"[cinder]auth_type = {cinder.auth_type!r}; write none, http_basic or password"
         raise InvalidConfiguration(reason=reason)
-    if settings.cinder_auth_type == "none" and settings.cinder_auth_url:
+    if cinder.auth_type == "none" and cinder.auth_url:
         raise InvalidConfiguration(reason="[cinder]auth_url needs auth_type = password")
-    for name, url in (("endpoint_override", settings.cinder_endpoint_override), ("auth_url", settings.cinder_auth_url)):
+    for name, url in (("endpoint_override", cinder.endpoint_override), ("auth_url", cinder.auth_url)):
         try:
             if url is not None:
                 ServiceUrl(filled_in=name == "endpoint_override")(url)

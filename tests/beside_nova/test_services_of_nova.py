@@ -5,7 +5,7 @@ import signal
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.config.settings import Settings
+from tests.connections import connected
 from tests.openstack.services import wait_for, write_ini
 from tests.system.cloud import fleet, gpu, host, running
 
@@ -62,7 +62,7 @@ def test_a_device_profile_must_have_the_groups_of_novas(nova, cloud, request, ca
 def test_the_advice_for_an_agent_under_the_name_of_novas_host_works(nova, tmp_path):
     """This takes gpu1 from Nova for good, so it is the suite's last test."""
     user = {"auth_type": "password", **nova.openstack.credentials("nova")}
-    settings = Settings(**{f"placement_{name}": value for name, value in user.items()})
+    settings = connected(placement=user)
     with running(tmp_path, fleet(host("h1", [])), settings) as cloud:
         cloud.reload(fleet(host("h1", []), host("gpu1", [gpu(1)])))
         cloud.until(lambda: "`openstack compute service delete` against Nova" in cloud.log(), "the agent advises")

@@ -56,14 +56,14 @@
       valid_interfaces = public
       insecure = true
   settings:
-    placement_endpoint_override: http://controller:8778
-    placement_auth_type: password
-    placement_auth_url: http://controller:5000/v3
-    placement_username: placement
-    placement_password: sesame
-    placement_project_name: service
-    placement_valid_interfaces: [public]
-    placement_insecure: true
+    placement.endpoint_override: http://controller:8778
+    placement.auth_type: password
+    placement.auth_url: http://controller:5000/v3
+    placement.username: placement
+    placement.password: sesame
+    placement.project_name: service
+    placement.valid_interfaces: [public]
+    placement.insecure: true
     cpu_allocation_ratio: 2.0
     ram_allocation_ratio: 1.5
     reserved_host_memory_mb: 1024

@@ -25,6 +25,7 @@ from jetbridge.virt.libvirt.connection import LibvirtConnection
 from jetbridge.virt.simulated.disks import read_data, write_data
 from jetbridge.virt.storage import Remote
 from jetbridge.virt.transfer import copy_verified
+from tests.connections import connected
 from tests.records import running_operation
 from tests.unit.compute.conftest import CONTEXT, bench
 
@@ -231,7 +232,7 @@ def test_the_early_space_check_counts_an_image_that_the_destination_must_downloa
     os.truncate(image, 2 * measure(image.parent, None).total)  # sparse
     disks.require_space_for_copy(hosts.target, CONTEXT, server)  # shares the API's image folder
 
-    settings = replace(source.settings, glance_endpoint_override="http://glance.invalid")
+    settings = connected(source.settings, glance={"endpoint_override": "http://glance.invalid"})
     target = replace(hosts.target, image_files=image_files(settings, hosts.images, hosts.target.connection))
     with pytest.raises(HypervisorError, match="min_free_disk_mb"):
         disks.require_space_for_copy(target, CONTEXT, server)

@@ -9,11 +9,11 @@ from http.server import HTTPServer, SimpleHTTPRequestHandler
 
 import pytest
 
-from jetbridge.config.settings import Settings
 from jetbridge.errors import Invalid, ServiceUnavailable
 from jetbridge.image.client import ImageClient
 from jetbridge.image.files import ImageCache
 from jetbridge.virt.image_conversion import convert_to_qcow2
+from tests.connections import connected
 
 DATA = b"disk" * 2**18
 
@@ -38,7 +38,7 @@ def fetch(tmp_path):
 
     with HTTPServer(("127.0.0.1", 0), Glance) as server:
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        client = ImageClient(Settings(glance_endpoint_override=f"http://127.0.0.1:{server.server_port}"))
+        client = ImageClient(connected(glance={"endpoint_override": f"http://127.0.0.1:{server.server_port}"}))
         cache = ImageCache(tmp_path / "cache", 3600, client=client)
         yield fetch
         server.shutdown()

@@ -7,7 +7,6 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from jetbridge.api.app import create_app
-from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
 from jetbridge.db.tables import deleted_images
 from jetbridge.errors import NotFound, ServiceUnavailable
@@ -16,6 +15,7 @@ from jetbridge.image.files import ImageCache
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.service.http import HttpServer
 from jetbridge.virt.storage import ImageFile
+from tests.connections import connected
 from tests.unit.api.clouds import open_cloud
 
 DATA = b"image" * 1024
@@ -32,7 +32,7 @@ def api(tmp_path_factory):
 
 @pytest.fixture
 def cache(api, tmp_path):
-    return ImageCache(tmp_path / "cache", 3600, client=ImageClient(Settings(glance_endpoint_override=api[0])))
+    return ImageCache(tmp_path / "cache", 3600, client=ImageClient(connected(glance={"endpoint_override": api[0]})))
 
 
 @pytest.fixture

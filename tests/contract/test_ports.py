@@ -27,6 +27,7 @@ from jetbridge.network.nics import NicRequest, choose
 from jetbridge.network.ports import Ports
 from jetbridge.pci.port import VnicType
 from jetbridge.pci.request import NumaPolicy
+from tests.connections import connected
 from tests.schema import new_database
 from tests.servers.neutron import Neutron, neutron
 
@@ -60,7 +61,7 @@ def backend(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Backend]
                 "provider:segmentation_id": 42,
             }
             network = service.network("data", **provider)
-            yield Backend(NeutronPorts(Settings(neutron_endpoint_override=url)), network, service)
+            yield Backend(NeutronPorts(connected(neutron={"endpoint_override": url})), network, service)
         return
     database = new_database(tmp_path / "jetbridge.sqlite3")
     embedded = EmbeddedPorts(database)
@@ -158,7 +159,7 @@ def test_an_accelerator_port_keeps_its_device_profile_and_drops_its_request_on_r
 @pytest.fixture
 def external_neutron() -> Iterator[tuple[Neutron, NeutronPorts]]:
     with neutron() as (service, url):
-        yield service, NeutronPorts(Settings(neutron_endpoint_override=url))
+        yield service, NeutronPorts(connected(neutron={"endpoint_override": url}))
 
 
 def test_the_first_segment_with_a_physical_network_counts(external_neutron: tuple[Neutron, NeutronPorts]) -> None:
@@ -208,16 +209,14 @@ def test_a_port_that_asks_for_bandwidth_is_refused(external_neutron: tuple[Neutr
 
 
 def test_a_service_that_does_not_answer_is_named() -> None:
-    ports = NeutronPorts(Settings(neutron_endpoint_override="http://127.0.0.1:9", neutron_timeout=1))
+    ports = NeutronPorts(connected(Settings(neutron_timeout=1), neutron={"endpoint_override": "http://127.0.0.1:9"}))
     with pytest.raises(NetworkServiceFailed, match=r"http://127.0.0.1:9 failed: .*\[neutron\]"):
         ports.port("x")
 
 
 def test_incomplete_auth_options_fail_at_startup() -> None:
     with pytest.raises(InvalidConfiguration, match=r"\[neutron\]auth_type = password needs username and password"):
-        NeutronPorts(
-            Settings(neutron_auth_type="password", neutron_auth_url="http://k", neutron_project_name="service")
-        )
+        NeutronPorts(connected(neutron={"auth_type": "password", "auth_url": "http://k", "project_name": "service"}))
 
 
 def test_a_revision_conflict_or_a_lost_response_is_retried_without_a_second_port(external_neutron):

@@ -15,9 +15,9 @@ from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.session import external_adapter
 from jetbridge.api.app import create_app
-from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
 from jetbridge.service.http import HttpServer
+from tests.connections import connected
 from tests.releases import environment
 from tests.servers.databases import MariaDb
 from tests.unit.api.clouds import Cloud, open_cloud
@@ -35,7 +35,7 @@ class Cyborg:
 
     @property
     def client(self) -> AcceleratorClient:
-        return AcceleratorClient(external_adapter(Settings(cyborg_endpoint_override=self.url)))
+        return AcceleratorClient(external_adapter(connected(cyborg={"endpoint_override": self.url})))
 
     @property
     def bindings(self) -> ServerBindings:

@@ -20,6 +20,7 @@ from jetbridge.virt.helper import SOCKET_VARIABLE
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from lab.private_host import private_host
 from lab.small_linux import COMMAND_LINE, READY, small_linux
+from tests.connections import connected
 from tests.guest.hardware import NV_DEFINE, NV_READ, NV_WRITE, TPM_FUNCTION
 from tests.guest.two_hosts import upload
 from tests.servers.ports import free_port
@@ -58,8 +59,8 @@ class TwoHosts:
             stack.enter_context(
                 serving(host.folder / "helper", Machine(Settings, LocalHostFiles(), instances, libvirt))
             )
-            settings = Settings(virt_type="qemu", service_down_time=900, glance_endpoint_override=glance)
-            self.settings.append(replace(settings, connection_uri=host.uri))
+            settings = Settings(virt_type="qemu", service_down_time=900, connection_uri=host.uri)
+            self.settings.append(connected(settings, glance={"endpoint_override": glance}))
         stack.callback(self.cloud.stop)
 
     def start(self, system_name):

@@ -9,6 +9,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.service.agents import local_agent
 from jetbridge.service.allinone import AllInOne
 from lab.private_host import private_host
+from tests.connections import connected
 from tests.servers.ports import free_port
 from tests.system.cloud import Cloud
 from tests.system.moves import post
@@ -23,8 +24,9 @@ def hosts(host):
 @pytest.fixture
 def cloud(hosts):
     port = free_port()
-    common = Settings(
-        virt_type="qemu", service_down_time=600, glance_endpoint_override=f"http://127.0.0.1:{port}/image"
+    common = connected(
+        Settings(virt_type="qemu", service_down_time=600),
+        glance={"endpoint_override": f"http://127.0.0.1:{port}/image"},
     )
 
     def settings(name):

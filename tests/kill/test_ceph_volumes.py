@@ -1,6 +1,5 @@
 """SIGKILL while a hard reboot renews the connection of a Ceph volume."""
 
-from dataclasses import replace
 from uuid import uuid4
 
 import pytest
@@ -8,6 +7,7 @@ import pytest
 from jetbridge.model.workflow import RENEW
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.guest.volumes import volumes_of
+from tests.connections import connected
 from tests.kill.restarts import killed_at_each
 from tests.system.child import KillPoint
 from tests.system.cinder import attach
@@ -21,7 +21,9 @@ from tests.system.volumes import GPU
 @pytest.mark.parametrize("released", [False, True])
 def test_a_killed_renewal_leaves_one_attachment_with_the_new_monitors(killable, cinder, released):
     cloud, volume = killable, str(uuid4())
-    cloud.settings = replace(cloud.settings, cinder_endpoint_override=f"http://127.0.0.1:{cinder.server_port}/v3")
+    cloud.settings = connected(
+        cloud.settings, cinder={"endpoint_override": f"http://127.0.0.1:{cinder.server_port}/v3"}
+    )
     cloud.write_fleet(fleet(host("h1", [gpu(1)])))
     cloud.start()
     guest = Guest.boot(cloud, GPU | {"jetbridge:release_on_stop": str(released)})

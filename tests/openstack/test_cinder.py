@@ -36,8 +36,7 @@ def cinder(openstack, tmp_path_factory):
 
 
 def cinder_settings(openstack, **more):
-    user = {"auth_type": "password", **openstack.credentials("nova")}
-    return settings_for(openstack, **{f"cinder_{name}": value for name, value in user.items()}, **more)
+    return settings_for(openstack, "cinder", **more)
 
 
 class Alice:

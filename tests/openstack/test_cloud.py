@@ -11,6 +11,7 @@ from jetbridge.errors import NetworkServiceFailed
 from jetbridge.identity.limits import UnifiedLimits
 from jetbridge.model.network import Binding
 from jetbridge.network.neutron import NeutronPorts
+from tests.connections import connected
 from tests.openstack.services import PASSWORD
 from tests.openstack.users import GPU, declare_switch, gpu_fleet, network, ports_of, settings_for, token, unique, upload
 from tests.system.separate import SeparateCloud
@@ -30,13 +31,10 @@ def endpoint(openstack):
 def cloud(openstack, endpoint, tmp_path_factory, rabbit, database_server):
     settings = settings_for(
         openstack,
+        "cyborg",
         database_connection=database_server("mariadb").new_database(),
         oslo_limit_endpoint_id=endpoint["id"],
         update_resources_interval=10,
-        **{
-            f"cyborg_{name}": value
-            for name, value in {"auth_type": "password", **openstack.credentials("nova")}.items()
-        },
     )
     cloud = SeparateCloud(tmp_path_factory.mktemp("cloud"), rabbit, settings, in_pairs=False)
     cloud.port, cloud.deadline = openstack.ports["nova"], 180
@@ -264,9 +262,9 @@ def test_a_vhostuser_binding_is_refused(cloud, openstack, boot, vlan, request):
 
 def test_the_error_names_the_role_that_the_service_user_lacks(openstack, vlan, direct_port):
     with pytest.raises(NetworkServiceFailed, match="lacks the role admin"):
-        NeutronPorts(settings_for(openstack, neutron_username="only-service")).network(vlan)
+        NeutronPorts(connected(settings_for(openstack), neutron={"username": "only-service"})).network(vlan)
     with pytest.raises(NetworkServiceFailed, match="lacks the role service"):
-        NeutronPorts(settings_for(openstack, neutron_username="only-admin")).bind(
+        NeutronPorts(connected(settings_for(openstack), neutron={"username": "only-admin"})).bind(
             direct_port, Binding("s", HOST, {"pci_slot": "0000:a1:00.1"})
         )
 

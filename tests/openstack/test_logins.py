@@ -9,6 +9,7 @@ import yaml
 
 from jetbridge.cli.main import run
 from jetbridge.identity.service_users import login_problems
+from tests.connections import connected
 from tests.openstack.users import gpu_fleet, settings_for, unique
 from tests.system.cloud import running
 
@@ -23,7 +24,9 @@ def cloud(openstack, tmp_path_factory):
 
 def test_the_error_for_a_wrong_service_user_names_its_configuration_section(openstack):
     assert list(login_problems(settings_for(openstack))) == []
-    rejected, lacking = login_problems(settings_for(openstack, glance_password="wrong", neutron_username="only-admin"))
+    rejected, lacking = login_problems(
+        connected(settings_for(openstack), glance={"password": "wrong"}, neutron={"username": "only-admin"})
+    )
     assert "rejected user nova of [glance]" in rejected
     assert "[neutron] lacks the role service" in lacking
 

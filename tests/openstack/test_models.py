@@ -25,8 +25,7 @@ IGB = "COMPUTE_NET_VIF_MODEL_IGB"
 @contextmanager
 def running(openstack, folder, name, **config):
     """Run one host with libvirt 10, whose traits are newer than Placement 11."""
-    user = {"auth_type": "password", **openstack.credentials("nova")}
-    cloud = Cloud(folder, settings_for(openstack, **{f"cyborg_{option}": value for option, value in user.items()}))
+    cloud = Cloud(folder, settings_for(openstack, "cyborg"))
     cloud.write_fleet(fleet(host(name, DEVICES), **config))
     cloud.service = AllInOne(cloud.settings, load_fleet(cloud.fleet_file), cloud.state, port=openstack.ports["nova"])
     cloud.url = cloud.service.start()

@@ -8,6 +8,7 @@ from jetbridge.errors import ServiceUnavailable
 from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.notice import Kind, Notice
 from jetbridge.sending.members import Members
+from tests.connections import connected
 from tests.openstack.users import settings_for, unique
 
 
@@ -56,6 +57,6 @@ def test_a_notice_goes_to_the_project_once_its_owner_has_left(openstack):
 
 
 def test_a_service_user_that_cannot_read_roles_is_named(openstack):
-    settings = settings_for(openstack, keystone_authtoken_username="only-service")
+    settings = connected(settings_for(openstack), keystone_authtoken={"username": "only-service"})
     with pytest.raises(ServiceUnavailable, match="Give it the role admin"):
         Members(Authenticator.from_settings(settings)).readable(openstack.session("alice").get_user_id(), [])

@@ -3,6 +3,7 @@
 import uuid
 
 from jetbridge.config.settings import Settings
+from tests.connections import connected
 from tests.system.cloud import T4, VF_CARD, VF_SPEC, fleet, gpu, host
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
@@ -12,11 +13,12 @@ def unique(prefix):
     return f"{prefix}-{uuid.uuid4().hex[:8]}"
 
 
-def settings_for(openstack, **more):
+def settings_for(openstack, *services, **more):
+    """``services`` are the further sections that get the service user."""
     user = {"auth_type": "password", **openstack.credentials("nova")}
-    groups = ("keystone_authtoken", "glance", "neutron", "placement")
-    options = {f"{group}_{name}": value for group in groups for name, value in user.items()}
-    return Settings(auth_strategy="keystone", placement_endpoint_override=openstack.url("placement"), **options | more)
+    sections = dict.fromkeys(("keystone_authtoken", "glance", "neutron", *services), user)
+    placement = {**user, "endpoint_override": openstack.url("placement")}
+    return connected(Settings(auth_strategy="keystone", **more), placement=placement, **sections)
 
 
 def declare_switch(openstack, name, **more):

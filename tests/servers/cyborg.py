@@ -13,7 +13,7 @@ from urllib.parse import parse_qsl, urlsplit
 
 from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.session import external_adapter
-from jetbridge.config.settings import Settings
+from tests.connections import connected
 
 Answer = tuple[int, Any]
 
@@ -37,7 +37,7 @@ class FakeCyborg:
 
     @property
     def client(self) -> AcceleratorClient:
-        return AcceleratorClient(external_adapter(Settings(cyborg_endpoint_override=self.url)))
+        return AcceleratorClient(external_adapter(connected(cyborg={"endpoint_override": self.url})))
 
 
 @contextmanager

@@ -7,17 +7,17 @@ import sqlite3
 from collections import Counter
 from collections.abc import Collection
 from contextlib import closing
-from dataclasses import replace
 
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import placement_adapter
 from jetbridge.placement.transport import Transport
+from tests.connections import connected
 from tests.system.cloud import Cloud
 
 
 def client_of(cloud: Cloud) -> PlacementClient:
     """Return an unauthenticated client. It works only for clouds without passwords."""
-    settings = replace(cloud.settings, placement_endpoint_override=cloud.placement_url)
+    settings = connected(cloud.settings, placement={"endpoint_override": cloud.placement_url})
     return PlacementClient(Transport(placement_adapter(settings)))
 
 
@@ -78,7 +78,7 @@ def over_allocated(cloud: Cloud) -> list[str]:
 def _allocations(cloud: Cloud, uuids: Collection[str]) -> dict[str, dict[str, dict[str, int]]]:
     """Return these providers' allocations by consumer. The embedded Placement's file is much quicker than its API."""
     file = cloud.state / "placement.sqlite3"
-    if cloud.settings.placement_endpoint_override is not None or not file.exists():
+    if cloud.settings.placement.endpoint_override is not None or not file.exists():
         client = client_of(cloud)
         return {uuid: {key: dict(has) for key, has in client.provider_allocations(uuid).items()} for uuid in uuids}
     with closing(sqlite3.connect(file, timeout=cloud.deadline)) as conn:

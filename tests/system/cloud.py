@@ -7,7 +7,7 @@ import time
 import weakref
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from datetime import datetime, timedelta
 from functools import lru_cache
 from pathlib import Path
@@ -29,6 +29,7 @@ from jetbridge.service.statedir import make_state_dir
 from jetbridge.steps.observer import Observer, no_observer
 from jetbridge.virt.simulated import SimulatedConnection
 from jetbridge.virt.simulated.state import Store
+from tests.connections import connected
 from tests.schema import migrated
 from tests.servers.external_placement import chosen_placement
 from tests.servers.placement import forks
@@ -105,11 +106,11 @@ class Cloud:
         self.fleet_file = folder / "fleet.yaml"
         self.state = folder / "state"
         self.settings = settings or Settings()
-        if self.settings.placement_endpoint_override is None:
+        if self.settings.placement.endpoint_override is None:
             external = chosen_placement(folder / "external-placement.log")
             if external is not None:
                 weakref.finalize(self, external.stop)
-                self.settings = replace(self.settings, placement_endpoint_override=external.url)
+                self.settings = connected(self.settings, placement={"endpoint_override": external.url})
         self.events: list[HopEvent] = []
         self.service: AllInOne | None = None
         self.url = ""
@@ -121,8 +122,8 @@ class Cloud:
     @property
     def placement_url(self) -> str:
         """Placement's URL, available once the service has started."""
-        if self.settings.placement_endpoint_override is not None:
-            return self.settings.placement_endpoint_override
+        if self.settings.placement.endpoint_override is not None:
+            return self.settings.placement.endpoint_override
         known = yaml.safe_load((self.state / "clouds.yaml").read_text())
         return str(known["clouds"]["jetbridge-direct"]["auth"]["endpoint"])
 

@@ -13,6 +13,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from tests.conftest import DatabaseServers
+from tests.connections import connected
 from tests.declared_results import fail_on_undeclared_results, undeclared_results  # noqa: F401
 from tests.servers.databases import SERVERS
 from tests.system import clock, host_boundary
@@ -115,10 +116,10 @@ def launch(request: pytest.FixtureRequest, tmp_path: Path, database: str | None,
             wanted = replace(settings or Settings(), database_connection=database)
             if deployment != SEPARATE:
                 return stack.enter_context(running(tmp_path, content, wanted))
-            if wanted.auth_strategy == "http_basic" and wanted.placement_username is None:
+            if wanted.auth_strategy == "http_basic" and wanted.placement.username is None:
                 # Separate services log in to Placement. This is the admin of `with_users`.
-                wanted = replace(
-                    wanted, placement_auth_type="http_basic", placement_username="admin", placement_password="secret"
+                wanted = connected(
+                    wanted, placement={"auth_type": "http_basic", "username": "admin", "password": "secret"}
                 )
             cloud = SeparateCloud(tmp_path, request.getfixturevalue("rabbit"), wanted)
             cloud.write_fleet(content)

@@ -11,24 +11,22 @@ import subprocess
 import sys
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from pathlib import Path
 
 import httpx
 
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.options import SETTINGS
-from jetbridge.config.sessions import is_configured
 from jetbridge.config.setting import default_of
 from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.errors import InvalidFleet, JetbridgeError
 from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.context import ADMIN_ID, RequestContext
-from jetbridge.placement.session import GROUP as PLACEMENT
 from jetbridge.rpc.rabbit_bus import RabbitBus
 from jetbridge.service.placement import EmbeddedPlacement
 from jetbridge.steps.observer import Observer, no_observer
+from tests.connections import connected
 from tests.servers.placement import forks
 from tests.servers.ports import free_port
 from tests.servers.rabbitmq import RabbitNode
@@ -62,7 +60,7 @@ class SeparateCloud(Cloud):
     def start(self, observe: Observer = no_observer, *, placement_of_others: str | None = None) -> None:
         """``placement_of_others`` is Placement's URL for all services but the API, which then starts first."""
         assert observe is no_observer, "an observer works only in one process"
-        if not is_configured(self.settings, PLACEMENT):
+        if not self.settings.placement.is_configured:
             self.state.mkdir(mode=0o711, exist_ok=True)
             self.placement = EmbeddedPlacement(
                 Authenticator.from_settings(self.settings),
@@ -192,14 +190,16 @@ class SeparateCloud(Cloud):
 
     def _write_config(self) -> None:
         sections: dict[str, list[str]] = {"DEFAULT": [f"transport_url = {self.rabbit.url}"]}
-        settings = replace(
+        settings = connected(
             self.settings,
-            placement_endpoint_override=self.placement_url,
-            cyborg_endpoint_override=self.settings.cyborg_endpoint_override
-            or f"http://localhost:{self.port}/accelerator/v2",
+            placement={"endpoint_override": self.placement_url},
+            cyborg={
+                "endpoint_override": self.settings.cyborg.endpoint_override
+                or f"http://localhost:{self.port}/accelerator/v2"
+            },
         )
         for setting in SETTINGS:
-            value = getattr(settings, setting.field)
+            value = setting.value_in(settings)
             if value == default_of(setting) or setting.field == "transport_url":
                 continue
             values = value if setting.multi else [",".join(value) if isinstance(value, tuple) else value]

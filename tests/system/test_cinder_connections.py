@@ -4,8 +4,8 @@ from uuid import uuid4
 
 import pytest
 
-from jetbridge.config.settings import Settings
 from jetbridge.virt.guest.volumes import volumes_of
+from tests.connections import connected
 from tests.system.cinder import (
     attach,
     cinder,  # noqa: F401
@@ -23,7 +23,7 @@ NO_INITIATOR = "Invalid input received: Connector doesn't have required informat
 @pytest.fixture(scope="module")
 def cloud(cinder, tmp_path_factory):
     url = f"http://127.0.0.1:{cinder.server_port}/v3"
-    cloud = new_cloud(tmp_path_factory.mktemp("cinder"), Settings(cinder_endpoint_override=url))
+    cloud = new_cloud(tmp_path_factory.mktemp("cinder"), connected(cinder={"endpoint_override": url}))
     cloud.write_fleet(fleet(host("h1", [gpu(1)])))
     cloud.start()
     try:

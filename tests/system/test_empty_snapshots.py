@@ -5,8 +5,8 @@ from uuid import uuid4
 import pytest
 
 from jetbridge.conductor import orphans
-from jetbridge.config.settings import Settings
 from jetbridge.image.snapshots import Snapshots
+from tests.connections import connected
 from tests.system.cloud import fleet, host, running
 from tests.system.moves import Guest, post
 
@@ -22,7 +22,7 @@ def guest(tmp_path_factory):
 @pytest.mark.parametrize("store", ["embedded", "glance"])
 def test_only_an_old_empty_snapshot_of_an_own_idle_server_is_deleted(guest, store):
     cloud = guest.cloud
-    settings = Settings(glance_endpoint_override=f"{cloud.url}/image" if store == "glance" else None)
+    settings = connected(glance={"endpoint_override": f"{cloud.url}/image" if store == "glance" else None})
     origin = {"image_type": "snapshot", "instance_uuid": guest.id, "base_image_ref": ""}
 
     def create(**fields):

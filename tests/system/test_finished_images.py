@@ -4,10 +4,10 @@ from contextlib import contextmanager
 
 import pytest
 
-from jetbridge.config.settings import Settings
 from jetbridge.errors import ServiceUnavailable
 from jetbridge.steps.observer import Moment, no_observer
 from jetbridge.steps.runner import Interrupted
+from tests.connections import connected
 from tests.servers.ports import free_port
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, host, new_cloud
@@ -20,7 +20,7 @@ pytestmark = pytest.mark.all_in_one
 def started(folder, store, observe=no_observer):
     port = free_port()
     glance = f"http://127.0.0.1:{port}/image" if store == "glance" else None
-    cloud = new_cloud(folder, Settings(glance_endpoint_override=glance))
+    cloud = new_cloud(folder, connected(glance={"endpoint_override": glance}))
     cloud.write_fleet(fleet(host("h1", [])))
     cloud.start(observe, port)
     try:

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.config.settings import Settings
 from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from jetbridge.virt.simulated.disks import read_data, write_data
+from tests.connections import connected
 from tests.servers.ports import free_port
 from tests.system.cloud import fleet, gpu, host, hypervisor, new_cloud, running
 from tests.system.guest_state import (
@@ -80,7 +80,7 @@ def test_deleting_a_shelved_server_erases_its_firmware_state(cloud):
 @pytest.mark.slow
 def test_unshelving_erases_the_image_and_the_firmware_state_through_the_image_api(tmp_path):
     port = free_port()
-    cloud = new_cloud(tmp_path, Settings(glance_endpoint_override=f"http://127.0.0.1:{port}/image"))
+    cloud = new_cloud(tmp_path, connected(glance={"endpoint_override": f"http://127.0.0.1:{port}/image"}))
     cloud.write_fleet(FLEET)
     cloud.start(port=port)
     try:

@@ -8,7 +8,7 @@ import subprocess
 import sys
 import threading
 import time
-from dataclasses import fields, replace
+from dataclasses import replace
 from pathlib import Path
 from uuid import uuid4
 
@@ -17,6 +17,7 @@ import yaml
 
 from jetbridge.cli.main import run
 from jetbridge.compute.agent import SCAN_SECONDS
+from jetbridge.config.options import SETTINGS
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden, InvalidConfiguration, ServiceUnavailable
 from jetbridge.hostlink import wire
@@ -28,6 +29,7 @@ from jetbridge.service.joined.bus import SessionBus
 from jetbridge.service.joined.hosts import JoinedHosts
 from jetbridge.virt.connection import DomainInfo, HypervisorEvent, NetworkInfo
 from jetbridge.virt.storage import DiskExport, Remote
+from tests.connections import connected
 from tests.system.block_storage import BlockStorage
 from tests.system.cloud import fleet, gpu, host
 from tests.system.joined import JoinedCloud, with_hello
@@ -408,8 +410,10 @@ def test_a_host_receives_no_secret_and_nothing_of_another_hosts_servers(tmp_path
         cast(bus, name, handler, replace(context, token="SECRET-of-the-user"), payload)
 
     monkeypatch.setattr(SessionBus, "_cast", with_token)  # as behind Keystone
-    passwords = {each.name: f"SECRET-{each.name}" for each in fields(Settings) if each.name.endswith("_password")}
-    cloud = JoinedCloud(tmp_path, Settings(transport_url="rabbit://user:SECRET-broker@127.0.0.1:1/", **passwords))
+    passwords = {each.group: {"password": f"SECRET-{each.group}"} for each in SETTINGS if each.name == "password"}
+    cloud = JoinedCloud(
+        tmp_path, connected(Settings(transport_url="rabbit://user:SECRET-broker@127.0.0.1:1/"), **passwords)
+    )
     cloud.write_fleet(every_kind())
     cloud.start()
     try:

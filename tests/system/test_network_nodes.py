@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
+from tests.connections import connected
 from tests.servers.neutron import neutron
 from tests.system.cloud import T4, T4_ALIAS, VF_CARD, VF_SPEC, Cloud, fleet, gpu
 from tests.system.conftest import Launch
@@ -59,7 +59,7 @@ def test_networks_of_a_network_service_count_for_every_kind_of_port(launch: Laun
     with neutron() as (service, url):
         cloud = launch(
             fleet_with_physnet(neutron_physnet_n1=[cell], neutron_tunnel=[1 - cell]),
-            Settings(neutron_endpoint_override=url),
+            connected(neutron={"endpoint_override": url}),
         )
         flavor = cloud.flavor("near", ONE_NUMA_NODE)
         for provider, expected in ((VLAN, cell), ({"provider:network_type": "geneve"}, 1 - cell)):

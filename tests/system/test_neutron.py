@@ -9,6 +9,7 @@ import pytest
 from lxml import etree
 
 from jetbridge.config.settings import Settings
+from tests.connections import connected
 from tests.servers.neutron import Neutron, neutron
 from tests.system.cloud import VF_CARD, VF_SPEC, Cloud, host, running
 from tests.system.invariants import check_at_rest as at_rest
@@ -34,7 +35,7 @@ def service() -> Iterator[tuple[Neutron, str]]:
 
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory: pytest.TempPathFactory, service: tuple[Neutron, str]) -> Iterator[Cloud]:
-    settings = Settings(neutron_endpoint_override=service[1])
+    settings = connected(neutron={"endpoint_override": service[1]})
     with running(tmp_path_factory.mktemp("neutron"), FLEET, settings) as started:
         yield started
 
@@ -145,7 +146,9 @@ def test_changing_the_vnic_type_of_a_bound_port_does_not_affect_its_server(
 def test_a_build_waits_for_neutron_to_activate_its_port(tmp_path):
     with (
         neutron() as (service, url),
-        running(tmp_path, FLEET, Settings(neutron_endpoint_override=url, vif_plugging_timeout=60)) as cloud,
+        running(
+            tmp_path, FLEET, connected(Settings(vif_plugging_timeout=60), neutron={"endpoint_override": url})
+        ) as cloud,
     ):
         flavor, network = cloud.flavor("f", {}), service.network("data")
         for outcome in ("ERROR", "ACTIVE"):

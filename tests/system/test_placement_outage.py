@@ -15,6 +15,7 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.model.events import HopEvent, HopKind
 from tests.conftest import DatabaseServers
+from tests.connections import connected
 from tests.servers.external_placement import DATABASE_VARIABLE, ExternalPlacement
 from tests.system.allocations import consumers
 from tests.system.cloud import Cloud, gpu, host, in_placement, new_cloud
@@ -110,7 +111,7 @@ def test_an_embedded_placement_killed_before_the_allocation_only_delays_the_buil
 
 
 def test_an_outage_between_query_and_allocation_fails_the_build(tmp_path: Path, external: ExternalPlacement) -> None:
-    settings = Settings(placement_endpoint_override=external.url)
+    settings = connected(placement={"endpoint_override": external.url})
     with cloud_with_trigger(tmp_path, settings) as (cloud, events, flavor):
         events.arm(providers_were_queried, external.stop)
         refused = cloud.boot(flavor)
@@ -125,7 +126,7 @@ def test_an_outage_between_query_and_allocation_fails_the_build(tmp_path: Path, 
 
 
 def test_a_build_on_its_host_succeeds_during_an_outage(tmp_path: Path, external: ExternalPlacement) -> None:
-    settings = Settings(placement_endpoint_override=external.url)
+    settings = connected(placement={"endpoint_override": external.url})
     with cloud_with_trigger(tmp_path, settings) as (cloud, events, flavor):
         events.arm(domain_was_defined, external.stop)
         server = cloud.boot(flavor)
@@ -137,7 +138,7 @@ def test_a_build_on_its_host_succeeds_during_an_outage(tmp_path: Path, external:
 
 def test_a_build_that_fails_during_an_outage_leaks_nothing(tmp_path: Path, external: ExternalPlacement) -> None:
     """Its allocation cannot be deleted then. That happens when Placement returns."""
-    settings = Settings(placement_endpoint_override=external.url)
+    settings = connected(placement={"endpoint_override": external.url})
     broken = {"simulate": {"fail": {"start_domain": {"times": 1, "error": "internal error: out of luck"}}}}
     with cloud_with_trigger(tmp_path, settings, **broken) as (cloud, events, flavor):
         events.arm(domain_was_defined, external.stop)

@@ -14,6 +14,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from tests.conftest import DatabaseServers
+from tests.connections import connected
 from tests.servers.databases import SERVERS
 from tests.servers.external_placement import ExternalPlacement
 from tests.system.allocations import allocation, check_allocations
@@ -42,7 +43,7 @@ def external(database_server: DatabaseServers, tmp_path: Path) -> Iterator[Exter
 
 
 def settings_of(placement: str, external: External) -> Settings:
-    return Settings() if placement == EMBEDDED else Settings(placement_endpoint_override=external(placement).url)
+    return Settings() if placement == EMBEDDED else connected(placement={"endpoint_override": external(placement).url})
 
 
 def check_active_allocations(cloud: Cloud, servers: list[dict[str, object]]) -> list[str]:
@@ -91,7 +92,9 @@ def test_two_schedulers_race_for_the_last_devices(launch: Launch, external: Exte
 @pytest.mark.parametrize("deployment", [ALL_IN_ONE], indirect=True)
 def test_an_unreachable_placement_fails_builds_cleanly_and_blocks_no_delete(launch: Launch, external: External) -> None:
     placement = external("postgresql")
-    cloud = launch(in_placement(host("gpu1", [gpu(1), gpu(2)])), Settings(placement_endpoint_override=placement.url))
+    cloud = launch(
+        in_placement(host("gpu1", [gpu(1), gpu(2)])), connected(placement={"endpoint_override": placement.url})
+    )
     flavor = cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"})
     before = cloud.boot(flavor, "before")
     cloud.wait(before, "ACTIVE")

@@ -1,13 +1,13 @@
 """`jetbridge user reassign` brings a person's work to their new project, or to a colleague."""
 
 import json
-from dataclasses import replace
 
 import pytest
 from fastapi.routing import iter_route_contexts
 
 from jetbridge.model.security_group import default_group_id
 from jetbridge.model.user import stable_id
+from tests.connections import connected
 from tests.servers.neutron import neutron
 from tests.system import routed
 from tests.system.cinder import cinder  # noqa: F401
@@ -259,20 +259,23 @@ def test_nothing_moves_on_a_host_that_is_reserved_for_another_project(start):
 def external_service(request, tmp_path_factory):
     """Yield the setting that names an external service, and its image if it has one."""
     if request.param == "cinder":
-        yield {"cinder_endpoint_override": f"http://127.0.0.1:{request.getfixturevalue('cinder').server_port}/v3"}, None
+        yield (
+            {"cinder": {"endpoint_override": f"http://127.0.0.1:{request.getfixturevalue('cinder').server_port}/v3"}},
+            None,
+        )
     elif request.param == "neutron":
         with neutron() as (_, url):
-            yield {"neutron_endpoint_override": url}, None
+            yield {"neutron": {"endpoint_override": url}}, None
     else:
         with running(tmp_path_factory.mktemp("glance"), fleet(host("other", []))) as other:
-            yield {"glance_endpoint_override": f"{other.url}/image"}, other.image()
+            yield {"glance": {"endpoint_override": f"{other.url}/image"}}, other.image()
 
 
 @pytest.mark.slow
 @pytest.mark.all_in_one
 def test_with_an_external_service_a_server_changes_owner_but_not_project(external_service, launch, tmp_path):
     setting, image = external_service
-    cloud = launch(HOSTS, replace(reservation_settings(tmp_path), **setting))
+    cloud = launch(HOSTS, connected(reservation_settings(tmp_path), **setting))
     cloud.client.auth = ("admin", "secret")
     cloud.wait_hosts_reported()
     new = {"name": "train", "flavorRef": cloud.flavor("small", {}), "imageRef": image or cloud.image()}

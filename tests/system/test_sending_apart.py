@@ -1,9 +1,8 @@
 """Notices are sent with separate services too."""
 
-from dataclasses import replace
-
 import pytest
 
+from tests.connections import connected
 from tests.servers.mail import MailServer
 from tests.system.cloud import SEPARATE, fleet, gpu, host
 from tests.system.sending import Sending
@@ -13,8 +12,8 @@ from tests.system.teams import with_users
 @pytest.mark.slow
 @pytest.mark.parametrize("deployment", [SEPARATE], indirect=True)
 def test_the_api_sends_the_notice_that_an_agent_has_recorded(launch, tmp_path):
-    login = {"placement_auth_type": "http_basic", "placement_username": "admin", "placement_password": "secret"}
-    site = Sending(launch(fleet(host("h1", [gpu(1)])), replace(with_users(tmp_path), **login)))
+    login = {"auth_type": "http_basic", "username": "admin", "password": "secret"}
+    site = Sending(launch(fleet(host("h1", [gpu(1)])), connected(with_users(tmp_path), placement=login)))
     with MailServer() as mail:
         site.add_mail(mail, "ana")
         site.warned("train")

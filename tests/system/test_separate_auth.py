@@ -15,6 +15,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.service.api import ApiProcess
 from jetbridge.tls import certificates
+from tests.connections import connected
 from tests.servers.ports import free_port
 from tests.servers.rabbitmq import RabbitNode
 from tests.system.accelerators import Accelerators, accelerator_host
@@ -47,10 +48,9 @@ def users(tmp_path: Path) -> Users:
 
 @pytest.fixture
 def cloud(tmp_path: Path, rabbit: RabbitNode, users: Users) -> Iterator[SeparateCloud]:
-    credentials: dict[str, Any] = {}
-    for group in ("cyborg", "placement"):
-        credentials |= {f"{group}_auth_type": "http_basic", f"{group}_username": "jetbridge", f"{group}_password": "s"}
-    settings = replace(QUICK, auth_strategy="http_basic", http_basic_auth_user_file=users.path, **credentials)
+    login = {"auth_type": "http_basic", "username": "jetbridge", "password": "s"}
+    settings = replace(QUICK, auth_strategy="http_basic", http_basic_auth_user_file=users.path)
+    settings = connected(settings, cyborg=login, placement=login)
     created = SeparateCloud(tmp_path, rabbit, settings, in_pairs=False)
     created.write_fleet(fleet(accelerator_host("h1", gpu(1), gpu(2))))
     try:
@@ -125,11 +125,11 @@ def test_other_machines_reach_placement_through_the_api_with_tls(
     for path, text in ((ca, authority.certificate), (cert, pair.certificate), (key, pair.key)):
         path.write_text(text)
     login = {"auth_type": "http_basic", "username": "jetbridge", "password": "s", "cafile": str(ca)}
-    logins = {f"{group}_{name}": value for group in ("placement", "cyborg") for name, value in login.items()}
-    settings = replace(users.settings, api_ssl_cert_file=str(cert), api_ssl_key_file=str(key), **logins)
+    settings = replace(users.settings, api_ssl_cert_file=str(cert), api_ssl_key_file=str(key))
+    settings = connected(settings, placement=login, cyborg=login)
     cloud = SeparateCloud(tmp_path, rabbit, settings, in_pairs=False)
     url = f"https://127.0.0.1:{cloud.port}"
-    cloud.settings = replace(cloud.settings, cyborg_endpoint_override=f"{url}/accelerator/v2")
+    cloud.settings = connected(cloud.settings, cyborg={"endpoint_override": f"{url}/accelerator/v2"})
     in_placement = {"pci": {"report_in_placement": True}, "filter_scheduler": {"pci_in_placement": True}}
     cloud.write_fleet(fleet(host("h1", [gpu(1)]), **in_placement))
     request.addfinalizer(cloud.stop)
@@ -153,6 +153,6 @@ def test_other_machines_reach_placement_through_the_api_with_tls(
 
 def test_an_api_does_not_forward_placement_to_itself(tmp_path: Path) -> None:
     port = free_port()
-    settings = Settings(placement_endpoint_override=f"http://127.0.0.1:{port}/placement")
+    settings = connected(placement={"endpoint_override": f"http://127.0.0.1:{port}/placement"})
     with pytest.raises(InvalidConfiguration, match=r"is this API.*http://127.0.0.1:8778"):
         ApiProcess(settings, None, tmp_path, port=port).start()

@@ -6,6 +6,7 @@ from dataclasses import replace
 import httpx
 import pytest
 
+from tests.connections import connected
 from tests.servers.ports import free_port
 from tests.system.cloud import fleet, gpu, host
 from tests.system.separate import SeparateCloud
@@ -33,10 +34,8 @@ def test_tokens_and_servers_are_shared_and_outlast_a_process(tmp_path, rabbit, r
     accounts, second = PasswordFile(tmp_path / "users"), free_port()
     accounts.add("root", "pw", "ops", "admin,service")
     login = {"auth_type": "http_basic", "username": "root", "password": "pw"}
-    logins = {f"{group}_{name}": value for group in ("placement", "cyborg") for name, value in login.items()}
-    cloud = SeparateCloud(
-        tmp_path, rabbit, replace(accounts.settings, api_public_endpoint=PUBLIC, **logins), in_pairs=False
-    )
+    settings = connected(accounts.settings, placement=login, cyborg=login)
+    cloud = SeparateCloud(tmp_path, rabbit, replace(settings, api_public_endpoint=PUBLIC), in_pairs=False)
     cloud.write_fleet(fleet(host("gpu1", [gpu(0x10)])))
     request.addfinalizer(cloud.stop)
     cloud.start()

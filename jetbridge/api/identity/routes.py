@@ -226,10 +226,10 @@ def _services(request: Request) -> list[tuple[str, str, str]]:
     """Return the type, name and URL of each service, as the caller reaches it."""
     services: ApiServices = request.app.state.services
     external_urls = {
-        "image": services.settings.glance_endpoint_override if services.glance else None,
-        "network": services.settings.neutron_endpoint_override,
-        **dict.fromkeys(("block-storage", "volumev3"), services.settings.cinder_endpoint_override),
-        "accelerator": None if services.accelerators else services.settings.cyborg_endpoint_override,
+        "image": services.settings.glance.endpoint_override if services.glance else None,
+        "network": services.settings.neutron.endpoint_override,
+        **dict.fromkeys(("block-storage", "volumev3"), services.settings.cinder.endpoint_override),
+        "accelerator": None if services.accelerators else services.settings.cyborg.endpoint_override,
     }
     served = [*SERVICES, ("placement", "placement", placement.PREFIX)] if placement.is_served(services) else SERVICES
     return [(kind, name, external_urls.get(kind) or f"{_base(request)}{path}") for kind, name, path in served]

@@ -88,7 +88,7 @@ def check_placement_listen(settings: Settings, listen: str) -> None:
 
     An ``http://`` address is no choice here, because separate services cannot start without an address.
     """
-    if not (_is_https(settings.placement_endpoint_override) or settings.placement_insecure):
+    if not (_is_https(settings.placement.endpoint_override) or settings.placement.insecure):
         _refuse_clear_passwords(
             settings,
             listen,

@@ -44,7 +44,7 @@ for _module in (ports, networks, subnets, security_groups, floating_ips, quotas,
 @external_router.get("")
 @external_router.get("/{rest:path}")
 def elsewhere(services: ServicesOf, rest: str = "") -> Any:
-    url = services.settings.neutron_endpoint_override or services.settings.neutron_auth_url
+    url = services.settings.neutron.endpoint_override or services.settings.neutron.auth_url
     raise NotFound(
         f"Networks and ports are managed by the Network service in [neutron] ({url}): send the request there."
     )

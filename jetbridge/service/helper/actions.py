@@ -16,7 +16,6 @@ from pathlib import Path
 
 from jetbridge import __version__
 from jetbridge.accelerator.device_spec import first_match, parse_accelerator_specs
-from jetbridge.config.sessions import is_configured
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden
 from jetbridge.image.permissions import grant
@@ -189,7 +188,7 @@ def connect_backup(machine: Machine, caller: Caller, *, folder: str) -> socket.s
 def change_port(machine: Machine, caller: Caller, *, operation: str, plug: str) -> None:
     """Plug or unplug a Neutron port. Only devices named after a port id are created or removed."""
     settings = machine.settings()
-    if not is_configured(settings, "neutron") and ("os_vif_ovs", "ovsdb_connection") not in settings.origins:
+    if not settings.neutron.is_configured and ("os_vif_ovs", "ovsdb_connection") not in settings.origins:
         raise Forbidden(
             "its configuration has no [neutron]. Give it the agent's --config-file."
             " On a joined host, set [os_vif_ovs]ovsdb_connection instead"

@@ -17,6 +17,7 @@ from uuid import uuid4
 import pytest
 
 from jetbridge.accelerator.profile import request_groups
+from jetbridge.config.service_options import ServiceConnection
 from jetbridge.config.settings import Settings
 from jetbridge.db import claims, compute_nodes, pci_devices, server_arqs
 from jetbridge.errors import NoValidHost, PlacementUnavailable
@@ -282,7 +283,7 @@ def test_an_external_cyborgs_accelerators_are_packed_from_a_cached_view(
     for name, cards in {"large": 4, "small": 2, "plain": 0}.items():
         report(name, cards)
     transport = transport_of(placement, lambda event: sent.append(event.what.split()[0]))
-    scheduler = scheduler_of(cloud, transport, cyborg_endpoint_override=placement.server.url)
+    scheduler = scheduler_of(cloud, transport, cyborg=ServiceConnection("cyborg", placement.server.url))
     assert boot(0)[1] == "plain"
     first, host = boot(1)
     assert (host, sent) == ("small", ["PUT"])

@@ -16,7 +16,6 @@ from jetbridge.accelerator.service import AcceleratorService
 from jetbridge.accelerator.session import external_adapter
 from jetbridge.api.app import create_accelerator_app
 from jetbridge.conductor import orphans
-from jetbridge.config.settings import Settings
 from jetbridge.db import accelerators, compute_nodes, server_arqs, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -27,6 +26,7 @@ from jetbridge.model.accelerator import ServerArq
 from jetbridge.model.context import RequestContext
 from jetbridge.service.accelerators import LoopbackServer
 from jetbridge.service.http import HttpServer
+from tests.connections import connected
 from tests.contract.db.rows import node
 from tests.contract.db.rows import server as server_row
 from tests.records import running_operation
@@ -182,9 +182,9 @@ def test_orphans_are_deleted_only_if_credentials_identify_our_project(
     settings = replace(users.settings, auth_strategy=strategy)
     server = HttpServer("127.0.0.1", 0)
     server.start(create_accelerator_app(harness.service, Authenticator.from_settings(settings)))
-    ours = {"cyborg_auth_type": "http_basic", "cyborg_username": "jetbridge", "cyborg_password": "s"}
-    with_credentials = Settings(
-        cyborg_endpoint_override=f"{server.base_url}/accelerator/v2", **(ours if strategy == "http_basic" else {})
+    ours = {"auth_type": "http_basic", "username": "jetbridge", "password": "s"}
+    with_credentials = connected(
+        cyborg={"endpoint_override": f"{server.base_url}/accelerator/v2", **(ours if strategy == "http_basic" else {})}
     )
     bindings = replace(harness.bindings, client=AcceleratorClient(external_adapter(with_credentials)))
     try:

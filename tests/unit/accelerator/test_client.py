@@ -12,7 +12,6 @@ import pytest
 from jetbridge.accelerator.client import AcceleratorClient
 from jetbridge.accelerator.service import Binding
 from jetbridge.accelerator.session import external_adapter
-from jetbridge.config.settings import Settings
 from jetbridge.errors import (
     AcceleratorRequestBindingFailed,
     AcceleratorRequestOpFailed,
@@ -20,6 +19,7 @@ from jetbridge.errors import (
     InvalidConfiguration,
     JetbridgeError,
 )
+from tests.connections import connected
 from tests.servers.cyborg import FakeCyborg, Request, arq, fake_cyborg
 
 BINDING = {"a1": Binding("gpu7", "rp", "server", "physics")}
@@ -43,7 +43,7 @@ def unreachable_client() -> AcceleratorClient:
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         port = free.getsockname()[1]
-    return AcceleratorClient(external_adapter(Settings(cyborg_endpoint_override=f"http://127.0.0.1:{port}/v2")))
+    return AcceleratorClient(external_adapter(connected(cyborg={"endpoint_override": f"http://127.0.0.1:{port}/v2"})))
 
 
 @pytest.mark.parametrize("status", [404, 500])
@@ -139,14 +139,14 @@ def test_get_returns_none_for_a_missing_request(cyborg: FakeCyborg) -> None:
 @pytest.mark.parametrize(
     ("options", "missing"),
     [
-        ({"cyborg_auth_type": "password", "cyborg_auth_url": "http://k/v3"}, "username"),
-        ({"cyborg_auth_type": "http_basic", "cyborg_endpoint_override": "http://c/v2"}, "password"),
-        ({"cyborg_auth_type": "none", "cyborg_auth_url": "http://k/v3"}, "endpoint_override"),
+        ({"auth_type": "password", "auth_url": "http://k/v3"}, "username"),
+        ({"auth_type": "http_basic", "endpoint_override": "http://c/v2"}, "password"),
+        ({"auth_type": "none", "auth_url": "http://k/v3"}, "endpoint_override"),
     ],
 )
 def test_incomplete_cyborg_options_are_refused(options: dict[str, str], missing: str) -> None:
     with pytest.raises(InvalidConfiguration, match=missing):
-        external_adapter(Settings(**options))  # type: ignore[arg-type]
+        external_adapter(connected(cyborg=options))
 
 
 def test_the_version_header_follows_the_service_through_an_upgrade(cyborg):

@@ -9,6 +9,7 @@ import pytest
 
 from jetbridge.api.identity import forwarding
 from jetbridge.config.settings import Settings
+from tests.connections import connected
 from tests.unit.api.app import URL, open_api
 
 TOKENS = "/identity/v3/auth/tokens"
@@ -37,7 +38,7 @@ def api_before_keystone(folder, status, document):
         threading.Thread(target=keystone.serve_forever, args=(0.01,), daemon=True).start()
         options = dict.fromkeys(("username", "password", "project_name"), "a")
         options["auth_url"] = f"http://127.0.0.1:{keystone.server_port}/v3"
-        settings = Settings(auth_strategy="keystone", **{f"keystone_authtoken_{k}": v for k, v in options.items()})
+        settings = connected(Settings(auth_strategy="keystone"), keystone_authtoken=options)
         with open_api(folder, [forwarding.router], settings=settings) as api:
             yield api
         keystone.shutdown()

@@ -12,6 +12,7 @@ from jetbridge.api.image import routes as image
 from jetbridge.api.middleware.guards import check_encrypted, check_listen, check_placement_listen, host_of, is_loopback
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
+from tests.connections import connected
 from tests.unit.api.app import PasswordFile, open_api
 
 
@@ -126,12 +127,14 @@ def test_passwords_cross_a_network_in_clear_only_by_choice(strategy: str) -> Non
     ],
 )
 def test_placement_takes_passwords_from_a_network_only_by_choice(api: dict[str, Any], endpoint: str | None) -> None:
-    settings = Settings(placement_endpoint_override=endpoint, **api)
+    settings = connected(Settings(**api), placement={"endpoint_override": endpoint})
     check_placement_listen(settings, "127.0.0.1")
     with pytest.raises(InvalidConfiguration, match=r"unencrypted.*/placement.*insecure = true"):
         check_placement_listen(settings, "0.0.0.0")
-    check_placement_listen(replace(settings, placement_endpoint_override="https://proxy.example:8778"), "0.0.0.0")
-    check_placement_listen(replace(settings, placement_insecure=True), "0.0.0.0")
+    check_placement_listen(
+        connected(settings, placement={"endpoint_override": "https://proxy.example:8778"}), "0.0.0.0"
+    )
+    check_placement_listen(connected(settings, placement={"insecure": True}), "0.0.0.0")
 
 
 def test_the_choice_of_clear_passwords_for_the_api_covers_placement() -> None:

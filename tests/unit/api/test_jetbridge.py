@@ -12,7 +12,6 @@ import pytest
 
 from jetbridge.api.jetbridge import hosts, servers, status, vgpus
 from jetbridge.api.network import routes as network
-from jetbridge.config.settings import Settings
 from jetbridge.db import services as service_rows
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
@@ -20,6 +19,7 @@ from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import placement_adapter
 from jetbridge.placement.transport import Transport
 from jetbridge.rpc.bus import Payload
+from tests.connections import connected
 from tests.unit.api.app import Api, PasswordFile, open_api
 from tests.unit.api.clouds import open_cloud
 
@@ -191,7 +191,7 @@ def test_status_shows_whether_placement_is_reachable(tmp_path: Path) -> None:
             "reported": 0,
             "waiting": 0,
         }
-    unreachable = Settings(placement_endpoint_override="http://root:secret@127.0.0.1:1")
+    unreachable = connected(placement={"endpoint_override": "http://root:secret@127.0.0.1:1"})
     client = PlacementClient(Transport(placement_adapter(unreachable)))
     (tmp_path / "other").mkdir()
     with open_api(tmp_path / "other", [status.router], placement=client) as api:

@@ -10,6 +10,7 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Unauthorized
 from jetbridge.identity.authenticator import Authenticator
+from tests.connections import connected
 
 HEADERS = {"x-auth-token": "the user's"}
 
@@ -49,12 +50,9 @@ def served():
         options = dict.fromkeys(
             ("username", "password", "project_name", "user_domain_name", "project_domain_name"), "a"
         )
-        options |= {
-            "auth_url": f"http://127.0.0.1:{keystone.server_port}/v3",
-            "interface": "internal",
-            "token_cache_time": -1,
-        }
-        settings = Settings(auth_strategy="keystone", **{f"keystone_authtoken_{k}": v for k, v in options.items()})
+        options["auth_url"] = f"http://127.0.0.1:{keystone.server_port}/v3"
+        uncached = Settings(auth_strategy="keystone", keystone_authtoken_token_cache_time=-1)
+        settings = connected(uncached, keystone_authtoken=options)
         authenticator, keystone.validation = Authenticator.from_settings(settings), 200
         yield authenticator, keystone
         keystone.shutdown()

@@ -15,7 +15,6 @@ from jetbridge.compute.agent import ComputeAgent
 from jetbridge.compute.devices.port.binding import bind_port, function_of, release_ports
 from jetbridge.compute.devices.port.warnings import check_types, review
 from jetbridge.compute.host import AgentHost
-from jetbridge.config.settings import Settings
 from jetbridge.db import interfaces, operations, servers
 from jetbridge.errors import InterfaceAttachPciClaimFailed
 from jetbridge.model.context import ADMIN_ID
@@ -26,6 +25,7 @@ from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.neutron import NeutronPorts
 from jetbridge.pci.port import VnicType
 from jetbridge.steps import workflows
+from tests.connections import connected
 from tests.placed import place
 from tests.records import set_states
 from tests.servers.neutron import Neutron, neutron
@@ -109,7 +109,7 @@ def test_a_changed_vnic_type_is_logged_with_its_port_and_server(
     bench: MakeBench, service: tuple[Neutron, str], caplog: pytest.LogCaptureFixture
 ) -> None:
     harness = bench(devices=[])
-    host = replace(harness.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
+    host = replace(harness.host, neutron=NeutronPorts(connected(neutron={"endpoint_override": service[1]})))
     check_types(host)
     assert service[0].asked == [], "a host without ports sends no request"
     first, second = harness.server(), harness.server()
@@ -136,7 +136,7 @@ def test_a_neutron_error_during_the_port_check_is_only_a_warning(
     bench: MakeBench, service: tuple[Neutron, str], caplog: pytest.LogCaptureFixture
 ) -> None:
     harness = bench(devices=[])
-    host = replace(harness.host, neutron=NeutronPorts(Settings(neutron_endpoint_override=service[1])))
+    host = replace(harness.host, neutron=NeutronPorts(connected(neutron={"endpoint_override": service[1]})))
     add_bound_port(host, harness.server(), service[0], "direct")
     service[0].refusing = 403
     check_types(host)

@@ -14,6 +14,7 @@ import yaml
 from jetbridge.config.loader import load_settings
 from jetbridge.config.named_sections import FAMILIES
 from jetbridge.config.options import SETTINGS
+from jetbridge.config.service_options import ServiceConnection
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.mdev.config import TypeOptions
@@ -37,6 +38,9 @@ def non_default_settings(settings: Settings) -> dict[str, Any]:
         if field.name in {family.field for family in FAMILIES}:
             if value:
                 shown[field.name] = {name: dict(_changed_fields(options)) for name, options in value.items()}
+        elif isinstance(value, ServiceConnection):
+            changed = dataclasses.asdict(value).items() - dataclasses.asdict(field.default).items()
+            shown |= {f"{field.name}.{name}": list(new) if isinstance(new, tuple) else new for name, new in changed}
         elif field.name not in ("origins", "config_files") and value != field.default:
             shown[field.name] = (
                 list(value) if isinstance(value, tuple) else str(value) if isinstance(value, Path) else value
@@ -123,7 +127,7 @@ def test_an_invalid_service_url_is_refused(tmp_path: Path, group: str, name: str
 def test_a_valid_service_url_is_kept_unchanged(tmp_path: Path, value: str) -> None:
     path = tmp_path / "jetbridge.conf"
     path.write_text(f"[cyborg]\nendpoint_override = {value}\n")
-    assert load_settings([path]).settings.cyborg_endpoint_override == value
+    assert load_settings([path]).settings.cyborg.endpoint_override == value
 
 
 @pytest.mark.parametrize("value", ["http://[fe80::1%25eth0]:1", "http://a/100%", "http://a/%d"])
@@ -155,7 +159,8 @@ def test_every_setting_has_an_option_and_a_help_that_explains() -> None:
         "ignored_restrictions",
         *(family.field for family in FAMILIES),
     }
-    assert {setting.field for setting in SETTINGS} == fields
+    assert {setting.field.partition(".")[0] for setting in SETTINGS} == fields
+    assert all(setting.value_in(Settings()) == setting.default for setting in SETTINGS)
     assert len({(setting.group, setting.name) for setting in SETTINGS}) == len(SETTINGS)
     for family in FAMILIES:
         assert {setting.field for setting in family.settings} == {

@@ -67,7 +67,7 @@ def test_nova_conf_is_read_as_oslo_config_reads_it(save, password):
     oslo(["--config-file", str(path)])
     settings = load_settings([path]).settings
     for setting in compared:
-        assert tuple(getattr(settings, setting.field)) == tuple(oslo[setting.group][setting.name])
+        assert tuple(setting.value_in(settings)) == tuple(oslo[setting.group][setting.name])
 
 
 @pytest.mark.parametrize("password", ["a$secret", "secret$password"])

@@ -21,6 +21,7 @@ from jetbridge.service.host_name_file import store_host_name
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.simulated import open_fleet_host
 from jetbridge.virt.vgpus import host_vgpus, type_file
+from tests.connections import connected
 from tests.unit.diagnose.probes import ADDRESS, GPU, GROUP, probe_of
 
 NO_IOMMU = {GROUP: None, f"{GPU}/iommu_group": None}
@@ -121,8 +122,9 @@ hosts:
 """)
     _, original = simulate(tmp_path)
     original.hardware.files.write_text(type_file("0000:f2:00.1"), "1155")
-    settings = Settings(
-        **spec(), mdev_types={"a": TypeOptions((ADDRESS,))}, pci_cleaner="private", neutron_password="private"
+    settings = connected(
+        Settings(**spec(), mdev_types={"a": TypeOptions((ADDRESS,))}, pci_cleaner="private"),
+        neutron={"password": "private"},
     )
     texts = record(original, settings)
     assert not re.search("private|ab.?cd.?ef", str(texts))

@@ -11,11 +11,11 @@ from itertools import count
 
 import pytest
 
-from jetbridge.config.settings import Settings
 from jetbridge.errors import PlacementRefused, PlacementUnavailable
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.session import placement_adapter
 from jetbridge.placement.transport import Transport
+from tests.connections import connected
 
 StartServer = Callable[..., str]
 
@@ -51,8 +51,7 @@ def fixed_server() -> Iterator[StartServer]:
 
 
 def client(**options: str) -> PlacementClient:
-    named = {f"placement_{name}": value for name, value in options.items()}
-    return PlacementClient(Transport(placement_adapter(Settings(**named))))  # type: ignore[arg-type]
+    return PlacementClient(Transport(placement_adapter(connected(placement=options))))
 
 
 @pytest.mark.parametrize(
@@ -153,7 +152,7 @@ def test_an_unresponsive_server_times_out() -> None:
 
 def client_without_retries(url: str, timeout: float = 5) -> PlacementClient:
     """Return a client that doesn't retry."""
-    adapter = placement_adapter(Settings(placement_endpoint_override=url))
+    adapter = placement_adapter(connected(placement={"endpoint_override": url}))
     adapter.session.timeout = timeout
     seconds = count(0, 100)
     return PlacementClient(Transport(adapter, monotonic=lambda: next(seconds), pause=lambda wait: None))
@@ -172,7 +171,7 @@ def test_retries_end_when_the_service_is_stopping() -> None:
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         url = f"http://127.0.0.1:{closed.getsockname()[1]}"
-        adapter = placement_adapter(Settings(placement_endpoint_override=url, placement_auth_type="none"))
+        adapter = placement_adapter(connected(placement={"endpoint_override": url, "auth_type": "none"}))
         stopping = threading.Event()
         transport = Transport(adapter, pause=lambda wait: stopping.set(), retry_seconds=600, stopping=stopping)
         with pytest.raises(PlacementUnavailable, match="connection refused"):

@@ -105,7 +105,7 @@ def list_left_out(call: ComputeCall) -> BackupOmissions:
     with call.services.database.read() as conn:
         omitted = list(left_out(servers.find(conn, ServerFilter()), volumes.all_without_metadata(conn)))
     texts = [f"server {server.display_name} ({server.uuid}): {reason}" for server, reason in omitted]
-    if call.services.settings.cinder_endpoint_override:
+    if call.services.settings.cinder.endpoint_override:
         texts.append("the volumes in Cinder")
     if call.services.glance:
         texts.append("the images in Glance, except the disks of shelved servers")
