@@ -9,7 +9,9 @@ from __future__ import annotations
 from typing import Any, ClassVar, Self
 
 from jetbridge.sentences import Sentence
-from jetbridge.sentences.prose import with_fix
+from jetbridge.sentences.message import joined, worded
+from jetbridge.sentences.prose import capitalized, closed
+from jetbridge.sentences.template import field_names
 
 
 class JetbridgeError(Exception):
@@ -27,10 +29,26 @@ class JetbridgeError(Exception):
 
     def __init__(self, cause: str | None = None, *, fix: str = "", **facts: Any) -> None:
         self.facts = facts
-        self.cause = self.template.format(**facts) if cause is None else cause
+        self.cause = self._filled(facts) if cause is None else cause
         self.fix = self.fix_template.format(fix=fix, **facts) if cause is None else fix
-        self.message = with_fix(self.cause, self.fix)
+        self.message = self.cause
+        if self.fix:
+            gap = " " if closed(self.cause) == self.cause else ". "
+            self.message = joined(gap, [self.cause, capitalized(self.fix)])
         super().__init__(self.message)
+
+    @classmethod
+    def _filled(cls, facts: dict[str, Any]) -> str:
+        return worded(cls.template, **{name: facts[name] for name in field_names(cls.template)})
+
+    @classmethod
+    def arrived(cls, cause: str, fix: str, facts: dict[str, Any]) -> Self:
+        """Rebuild another process's error. Its cause gets its fields back, if it is this release's template."""
+        if field_names(cls.template) <= facts.keys() and (filled := cls._filled(facts)) == cause:
+            cause = filled
+        error = cls(cause, fix=fix)
+        error.facts = facts
+        return error
 
     @property
     def code(self) -> str:
@@ -267,7 +285,10 @@ class ProviderNotOurs(Conflict):
 
     template = (
         "Placement has a resource provider named {name} (UUID {uuid}) that this Jetbridge did not create: it is left"
-        " alone, and host {host} is not reported. If Nova uses this Placement, Jetbridge needs its own: correct"
+        " alone, and host {host} is not reported"
+    )
+    fix_template = (
+        "if Nova uses this Placement, Jetbridge needs its own: correct"
         " region_name or endpoint_override in [placement] of jetbridge.conf, and restart. If Nova is being retired,"
         " move its servers off the host, run `jetbridge nova import`, stop nova-compute there, and run"
         " `openstack compute service delete` against Nova, which also deletes the providers. If no service owns the"
@@ -457,7 +478,8 @@ class MessageTimeout(ServiceUnavailable):
 
 
 class UnknownDestination(ServiceUnavailable):
-    template = "No service consumes {topic}: start it. `openstack compute service list` shows which services are up"
+    template = "No service consumes {topic}: start it"
+    fix_template = "`openstack compute service list` shows which services are up"
 
 
 # --- Placement --------------------------------------------------------------------------------

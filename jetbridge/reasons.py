@@ -13,6 +13,9 @@ class Reason:
     ``rule`` is a stable code, such as ``pci.numa``, ``ram`` or ``service.disabled``. ``text`` is the message; it has no
     host names, so that equal reasons can be grouped. ``before`` and ``after`` count the candidate devices around the
     rule that left too few. ``hint`` is the smallest change that would let the request pass.
+
+    Every caller reads a built-in filter's ``text`` and ``hint`` unchanged. So if one has an administrator's command or
+    quotes someone else, make it with ``sentences/message.py``.
     """
 
     rule: str

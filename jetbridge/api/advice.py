@@ -29,6 +29,7 @@ from jetbridge.db.faults import Fault
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.admission import SERVICE, is_offered
 from jetbridge.model.context import RequestContext
+from jetbridge.model.failure import BY_RESTORE
 from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import may_use_reservation
@@ -39,7 +40,7 @@ from jetbridge.quota import demand
 from jetbridge.quota.resources import devices_of
 from jetbridge.reasons import OTHER_DEVICES, counted
 from jetbridge.rpc.replies import Remedies
-from jetbridge.steps import admission, competitors, restores, waiting
+from jetbridge.steps import admission, competitors, waiting
 from jetbridge.steps.competitors import Competitor, is_stopped
 
 logger = logging.getLogger(__name__)
@@ -145,7 +146,7 @@ def with_advice(
     services: ApiServices, context: RequestContext, server: Server, fault: Fault, user_name: UserName
 ) -> Fault:
     """Add the advice to the fault of a server that found no host. Use the full message, which ends with a hint."""
-    if server.host is not None or server.deleted or fault.message.startswith(restores.REASON):
+    if server.host is not None or server.deleted or fault.failure == BY_RESTORE:
         return fault
     with services.database.read() as conn:
         if not (rules := _refusing_rules(conn, server)):

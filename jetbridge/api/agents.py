@@ -2,19 +2,25 @@
 
 from __future__ import annotations
 
+import logging
 import time
 from collections.abc import Sequence
 from functools import partial
 
 from jetbridge.api.call import Call
-from jetbridge.api.host_names import hidden_hosts, redact_host_in_errors, redact_hosts
+from jetbridge.api.readers import reader_of
+from jetbridge.api.services import ApiServices
 from jetbridge.db import operations as operation_rows
 from jetbridge.errors import Conflict, JetbridgeError, UnknownDestination
+from jetbridge.model.context import RequestContext
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.server import Server
+from jetbridge.model.workflow import Details
 from jetbridge.rpc.bus import Payload
 from jetbridge.rpc.wire import decode_error
 from jetbridge.steps import workflows
+
+logger = logging.getLogger(__name__)
 
 SOURCE = "api"
 WAIT_SECONDS = 50.0
@@ -22,10 +28,40 @@ WAIT_SECONDS = 50.0
 
 
 def call_agent(call: Call, server: Server, method: str, payload: Payload, timeout: float = 60.0) -> Payload:
-    with redact_host_in_errors(call.context, server.host):
-        return call.services.bus.call(
-            call.context, "compute", method, payload, source=SOURCE, server=server.host, timeout=timeout
-        )
+    return call_host(call.services, call.context, server.host, method, payload, timeout)
+
+
+def call_host(
+    services: ApiServices,
+    context: RequestContext,
+    host: str | None,
+    method: str,
+    payload: Payload,
+    timeout: float = 60.0,
+) -> Payload:
+    try:
+        return services.bus.call(context, "compute", method, payload, source=SOURCE, server=host, timeout=timeout)
+    except JetbridgeError as error:
+        _word_for_caller(services, context, error)
+        raise
+
+
+def raise_failure(call: Call, details: Details) -> None:
+    """Raise the error of an operation, if it has one."""
+    if details.error is not None:
+        error = decode_error({"code": details.error_code or Conflict.__name__, "message": details.error, "facts": {}})
+        error.message = details.error
+        _word_for_caller(call.services, call.context, error)
+        raise error
+
+
+def _word_for_caller(services: ApiServices, context: RequestContext, error: JetbridgeError) -> None:
+    """Replace the error's message. The log gets what the caller may not read."""
+    with services.database.read() as conn:
+        visible = reader_of(conn, context).read(error.message)
+    if visible != error.message:
+        logger.warning("[%s] %s", context.request_id, error.message)
+        error.message = visible
 
 
 def send_operations(call: Call, operations: Sequence[Operation]) -> None:
@@ -35,8 +71,8 @@ def send_operations(call: Call, operations: Sequence[Operation]) -> None:
         cancel_unsent(call, operations, error)
         if operations[0].host and isinstance(error, UnknownDestination):
             error.with_sentence("unavailable.host_down", own_host=True)
-        with redact_host_in_errors(call.context, operations[0].host):
-            raise error
+        _word_for_caller(call.services, call.context, error)
+        raise error
     for operation in operations[1:]:  # the first schedules the others, unless they may wait in the queue
         workflows.announce(call.services.bus, call.context, operation, SOURCE)
 
@@ -56,11 +92,8 @@ def run_and_wait(call: Call, operation: Operation, *, may_fail: bool = False) ->
     if operation.state in IN_PROGRESS:
         send_operations(call, [operation])
     operation = wait_for_end(call, operation)
-    details = operation.fields
-    if details.error is not None and not may_fail:
-        with call.services.database.read() as conn:
-            message = redact_hosts(hidden_hosts(conn, call.context, [details.error]), details.error)
-        raise decode_error({"code": details.error_code or Conflict.__name__, "message": message, "facts": {}})
+    if not may_fail:
+        raise_failure(call, operation.fields)
     return operation
 
 

@@ -25,7 +25,7 @@ from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocket, WebSocketDisconnect, WebSocketState
 
-from jetbridge.api.host_names import redact_host_in_errors
+from jetbridge.api.agents import call_host
 from jetbridge.api.services import ApiServices
 from jetbridge.api.ssh_sessions import SshSessions
 from jetbridge.config.settings import Settings
@@ -184,12 +184,11 @@ class ConsoleProxy:
         else:
             logger.info("User %s opens the %s console of server %s", ticket.user_id, ticket.kind, server.uuid)
             method, request = "open_console", {"server_uuid": server.uuid, "kind": ticket.kind.value}
-        with redact_host_in_errors(context, server.host):
-            try:
-                return self._services.bus.call(context, "compute", method, request, source="api", server=server.host)
-            except UnknownDestination:
-                reason = "The server's host is not connected. Retry later, or ask an admin to check `jetbridge status`."
-                raise ServiceUnavailable(reason=reason) from None
+        try:
+            return call_host(self._services, context, server.host, method, request)
+        except UnknownDestination:
+            reason = "The server's host is not connected. Retry later, or ask an admin to check `jetbridge status`."
+            raise ServiceUnavailable(reason=reason) from None
 
 
 async def connect_relay(relay: Payload) -> SocketStream:

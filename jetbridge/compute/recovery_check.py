@@ -14,6 +14,7 @@ from jetbridge.model.adoption import left_running
 from jetbridge.model.footprint import reduced, wants_devices
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint
+from jetbridge.sentences.message import Form, from_form, worded
 from jetbridge.steps.runner import StepRun
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.guest.definition import memory_of
@@ -29,7 +30,7 @@ def require_fit(host: AgentHost, run: StepRun, guest: DomainInfo) -> None:
         rest = _beyond_the_guest(spec, has_memory=_frees_enough_memory(host, run, spec, guest))
         refusal = _refusal(host, run, replace(rest, force_host=host.name))
     if refusal:
-        raise Conflict(f"The guest keeps running, because its server would fit on no host. {refusal.rstrip('.')}")
+        raise Conflict(worded("The guest keeps running, because its server would fit on no host. {why}", why=refusal))
 
 
 def _refusal(host: AgentHost, run: StepRun, spec: RequestSpec) -> str | None:
@@ -39,8 +40,8 @@ def _refusal(host: AgentHost, run: StepRun, spec: RequestSpec) -> str | None:
         "exclude_hosts": [],
         "may_wait": False,
     }
-    refusal: str | None = host.bus.call(run.context, "scheduler", "check_move", request, source=host.source)["refusal"]
-    return refusal
+    refusal: Form | None = host.bus.call(run.context, "scheduler", "check_move", request, source=host.source)["refusal"]
+    return from_form(refusal) if refusal else None
 
 
 def _frees_enough(host: AgentHost, run: StepRun, spec: RequestSpec, guest: DomainInfo) -> bool:

@@ -14,13 +14,14 @@ from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db.batches import LookupQuery, one_of
 from jetbridge.db.clock import utcnow
-from jetbridge.db.codec import from_row
+from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.history import newest_of_servers
 from jetbridge.db.paging import Page, scan
 from jetbridge.db.tables import instance_actions, instance_actions_events
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.failure import OTHER_FAILURE
 from jetbridge.model.workflow import DELETE_EVENT
+from jetbridge.sentences.message import form_of, from_form, own
 
 _a = instance_actions.c
 _e = instance_actions_events.c
@@ -51,6 +52,7 @@ _LAST_EVENT_TIME = (
     .where(_e.action_id == _a.id)
     .scalar_subquery()
 )
+_ERROR = {"message": "Error", "form": canonical(own("Error").form)}
 _RECENT_ACTIONS = 10_000
 _ACTIONS = sa.select(instance_actions, _LAST_EVENT_TIME.label("last_event_at")).order_by(_a.id.desc())
 
@@ -134,14 +136,18 @@ def finish(
     at = now or utcnow()
     values: dict[str, Any] = {"finish_time": at, "updated_at": at}
     if error is not None:
-        values |= {"message": "Error", "failure": failure}
+        values |= {**_ERROR, "failure": failure}
     conn.execute(_END, {"server": instance_uuid, "request": request_id, **values})
 
 
 def set_message(conn: Connection, instance_uuid: str, request_id: str, message: str) -> None:
     """Set the text that the server's owner sees in the list of actions."""
     query = instance_actions.update().where(_a.instance_uuid == instance_uuid, _a.request_id == request_id)
-    conn.execute(query.values(message=textwrap.shorten(message, 255, placeholder="...")))
+    conn.execute(query.values(message=shortened(message), form=canonical(form_of(message))))
+
+
+def shortened(message: str) -> str:
+    return textwrap.shorten(message, 255, placeholder="...")
 
 
 def finish_all(conn: Connection, instance_uuid: str, *, error: str | None = None, now: datetime | None = None) -> None:
@@ -152,7 +158,7 @@ def finish_all(conn: Connection, instance_uuid: str, *, error: str | None = None
         conn.execute(_END_EVENTS_BY_DELETE, {"server": instance_uuid, "finish_time": at})
     else:
         conn.execute(_END_EVENTS, {"server": instance_uuid, "finish_time": at, "result": "Error", "details": error})
-        values |= {"message": "Error", "failure": OTHER_FAILURE}
+        values |= {**_ERROR, "failure": OTHER_FAILURE}
     conn.execute(_END_ALL, {"server": instance_uuid, **values})
 
 
@@ -235,9 +241,9 @@ def events_of(conn: Connection, action_ids: Sequence[int]) -> dict[int, tuple[Ac
 
 
 def _action(row: Row[Any]) -> Action:
-    return from_row(
-        Action, row, updated_at=max((at for at in (row.updated_at, row.last_event_at) if at is not None), default=None)
-    )
+    updated_at = max((at for at in (row.updated_at, row.last_event_at) if at is not None), default=None)
+    message = row.message if row.form is None else from_form(decoded(row.form))
+    return from_row(Action, row, message=message, updated_at=updated_at)
 
 
 def note(conn: Connection, uuid: str, request_id: str, event: str, text: str, *, host: str, now: datetime) -> None:

@@ -12,7 +12,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection, Row
 
 from jetbridge.db import shares
-from jetbridge.db.batches import FilterableQuery, batches, one_of
+from jetbridge.db.batches import FilterableQuery, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row, guest_topology_from_text, host_topology_from_text, topology_to_text
 from jetbridge.db.kinds import KINDS
@@ -154,11 +154,9 @@ def of_host(conn: Connection, host: str) -> ComputeNode:
     return _node(row, host_topology_from_text(row.numa_topology))
 
 
-def names_among(conn: Connection, words: Collection[str]) -> set[str]:
-    """Return the words that are the name of a host, also of a removed one."""
-    return {
-        name for batch in batches(list(words)) for name in conn.scalars(sa.select(_t.host).where(_t.host.in_(batch)))
-    }
+def all_names(conn: Connection) -> set[str]:
+    """Return the names of the hosts, also of removed ones."""
+    return set(conn.scalars(sa.select(_t.host)))
 
 
 def listing(conn: Connection, compute_node_ids: Collection[int] | None = None) -> list[ComputeNode]:

@@ -19,6 +19,7 @@ from jetbridge.db.tables import builds
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.operation import IN_PROGRESS, UNFINISHED, Operation
 from jetbridge.model.workflow import Subject, Workflow, kinds_with, storing
+from jetbridge.sentences.message import form_of, from_form
 
 _t = builds.c
 
@@ -31,6 +32,7 @@ _BUSY = sa.select(_t.instance_uuid).where(_t.state.in_(IN_PROGRESS))
 _STEPS = _BUSY.add_columns(_t.step)
 _RUNNING_OWNERS = sa.select(_t.owner).where(_t.state == "running").distinct()
 _SAVED_FIELDS = ("kind", "host", "step", "state", "owner", "reason", "attempts")
+_ERROR_FORM = "error_form"  # beside the error in the stored details
 _INSERT = builds.insert()
 _UPDATE = builds.update().where(_t.id == sa.bindparam("operation"))
 
@@ -55,7 +57,8 @@ def save(conn: Connection, operation: Operation) -> Operation:
     if operation.state not in UNFINISHED and operation.fields.changes:  # a rebuild's user data and password
         details = operation.updated(storing(changes={})).details
     values = {name: getattr(operation, name) for name in _SAVED_FIELDS}
-    values |= {"details": canonical(details), "tried_hosts": canonical(list(operation.tried_hosts)), "heartbeat": now}
+    stored = {**details, _ERROR_FORM: form_of(details["error"])} if details.get("error") else details
+    values |= {"details": canonical(stored), "tried_hosts": canonical(list(operation.tried_hosts)), "heartbeat": now}
     if operation.id:
         conn.execute(_UPDATE, {"operation": operation.id, "updated_at": now, **values})
         return replace(operation, details=details, heartbeat=now)
@@ -155,6 +158,9 @@ def _load(conn: Connection, query: sa.Select[Any], values: Mapping[str, object] 
 
 
 def _operation(row: Row[Any]) -> Operation:
+    details = decoded(row.details) or {}
+    if _ERROR_FORM in details:
+        details["error"] = from_form(details.pop(_ERROR_FORM))
     return Operation(
         id=row.id,
         instance_uuid=row.instance_uuid,
@@ -166,8 +172,8 @@ def _operation(row: Row[Any]) -> Operation:
         heartbeat=row.heartbeat,
         attempts=row.attempts,
         tried_hosts=tuple(decoded(row.tried_hosts)),
-        reason=row.reason,
+        reason=row.reason and (details.get("error") or row.reason),
         created_at=row.created_at,
         updated_at=row.updated_at,
-        details=decoded(row.details) or {},
+        details=details,
     )

@@ -8,12 +8,13 @@ from jetbridge.db import operations, queue, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import WaitEnded
 from jetbridge.model.workflow import storing
+from jetbridge.sentences.message import own
 
 
 def cancel_requests(conn: Connection, user_id: str, project_id: str, now: datetime) -> None:
     """End the waits now, and record why. The scheduler's next pass then fails the operations."""
     queue.lock(conn)
-    error = WaitEnded(reason="it was cancelled, because its user was removed from the project.")
+    error = WaitEnded(reason=own("it was cancelled, because its user was removed from the project."))
     failure = storing(error=error.message, error_code=error.code, fault_code=error.http_status, cancelled=True)
     for entry in (each for each in queue.entries(conn) if each.since and each.project_id == project_id):
         servers.get(conn, entry.instance_uuid, deleted_too=True)  # locks its operations

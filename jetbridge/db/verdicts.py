@@ -16,6 +16,7 @@ from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import verdicts
 from jetbridge.model.verdict import VerdictGroup
 from jetbridge.reasons import Reason
+from jetbridge.sentences.message import form_of, from_form
 
 _t = verdicts.c
 
@@ -88,10 +89,15 @@ def purge(conn: Connection, older_than: datetime) -> int:
 def _details(reason: Reason | None) -> dict[str, Any]:
     if reason is None:
         return {}
-    return {name: getattr(reason, name) for name in ("request", "before", "after", "hint", "weigher")}
+    forms = {name: form_of(text) for name in ("text", "hint") if (text := getattr(reason, name))}
+    return {"forms": forms} | {
+        name: getattr(reason, name) for name in ("request", "before", "after", "hint", "weigher")
+    }
 
 
 def _stored(row: Row[Any]) -> StoredVerdict:
-    reason = None if row.rule is None else Reason(rule=row.rule, text=row.text, **decoded(row.details))
+    details = {"text": row.text, **(decoded(row.details) or {})}
+    details.update({name: from_form(form) for name, form in details.pop("forms", {}).items()})
+    reason = None if row.rule is None else Reason(row.rule, **details)
     group = VerdictGroup(row.filter, reason, row.host_count, tuple(decoded(row.hosts)))
     return StoredVerdict(row.instance_uuid, row.request_id, row.attempt, group, row.created_at)

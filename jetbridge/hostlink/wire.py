@@ -126,9 +126,8 @@ def decode_error(body: bytes) -> JetbridgeError:
     )
     if error_class is HypervisorError and _OLD_STILL_RUNNING in sent.message:
         error_class = errors.CallStillRunning
-    error = error_class(_printable(sent.cause or sent.message), fix=_printable(sent.fix))
-    error.facts = {name: _printable(value) if isinstance(value, str) else value for name, value in sent.facts.items()}
-    return error
+    facts = {name: _printable(value) if isinstance(value, str) else value for name, value in sent.facts.items()}
+    return error_class.arrived(_printable(sent.cause or sent.message), _printable(sent.fix), facts)
 
 
 def _printable(text: str) -> str:

@@ -13,13 +13,15 @@ PARTITION_SIZES = (1, 2, 4, 8)
 """Those that Fabric Manager has on a board of eight GPUs."""
 
 
+ASK_ADMIN = "Ask an administrator to set NVLink up"
+
+
 def steps_command(host: str) -> str:
     return f"`jetbridge scan --nvlink --host {shlex.quote(host)}`"
 
 
 def ask_admin(host: str = "HOST") -> str:
-    """The API leaves the parenthesis out for a member, unless it has had to hide a host's name in it."""
-    return f"Ask an administrator to set NVLink up ({steps_command(host)} prints the steps)"
+    return f"{ASK_ADMIN} ({steps_command(host)} prints the steps)"
 
 
 def problems(hosts: Sequence[GpuHost], flavors: Sequence[GpuFlavor]) -> Iterator[Problem]:

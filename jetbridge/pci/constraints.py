@@ -15,6 +15,7 @@ from jetbridge.pci.device import VIRTUAL
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.wiring import Partition
 from jetbridge.reasons import Reason, counted, some
+from jetbridge.sentences.message import for_admins
 
 Cost = Callable[[Choice], tuple[int, ...]]
 
@@ -103,7 +104,7 @@ def _missing_dependency(pool: Pool, taken: Mapping[str, Pool]) -> Reason | None:
         return None
     if missing := set(wiring.companions) - taken.keys():
         text = f"{pool.address} needs function {some(missing)} of its card, which is not free"
-        return Reason("pci.companion", text, hint="jetbridge devices shows its state")
+        return Reason("pci.companion", text, hint=for_admins("jetbridge devices shows its state"))
     has_gpu = any(
         each.vendor_id == pool.vendor_id and not (each.wiring and each.wiring.primary) for each in taken.values()
     )
@@ -127,7 +128,7 @@ def _with_extras(choice: Choice, request_id: str, addresses: Sequence[str], free
 def _no_partition(count: int, known: Sequence[Partition], free: Mapping[str, Pool]) -> Reason:
     sizes = sorted({len(each.gpus) for each in known})
     text = f"no free NVLink partition of {counted(count, 'GPU')} fits the server"
-    hint = "jetbridge devices partitions lists them"
+    hint: str = for_admins("jetbridge devices partitions lists them")
     if count not in sizes:
         text = f"the host has no NVLink partition of {counted(count, 'GPU')}"
         hint = f"request {' or '.join(map(str, sizes))} GPUs"

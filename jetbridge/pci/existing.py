@@ -12,6 +12,7 @@ from jetbridge.pci.eligible import EXPLICIT_TYPES
 from jetbridge.pci.request import PciRequest, Properties
 from jetbridge.pci.resource_class import customised
 from jetbridge.reasons import counted
+from jetbridge.sentences.message import for_admins, joined, own
 
 
 @dataclass(frozen=True)
@@ -44,7 +45,7 @@ class Existing:
 def withheld_note(device: PciDevice) -> str | None:
     """Return why a device without an owner is not offered, if its health or IOMMU group is the cause."""
     if device.problem is not None:
-        return device.problem.public_text(device.address).rstrip(".")
+        return device.problem.public_text(device.address)
     if device.blocked and device.unit is not None:
         group = device.extra_info.get("iommu_group")
         return f"{device.address} is blocked: another server owns part of its card or of IOMMU group {group}"
@@ -125,24 +126,24 @@ def _trait_keys(text: str | None) -> set[str]:
 
 def _describe_counts(subject: str, kinds: Sequence[Existing]) -> str:
     free, cleaning, reserved = (sum(getattr(kind, name) for kind in kinds) for name in ("free", "cleaning", "reserved"))
-    parts = [
-        f"{counted(sum(kind.devices for kind in kinds), 'device')} of {subject}",
-        f"{free or 'none'} of them free",
-    ]
+    notes = [note for kind in kinds for note in kind.notes]
+    totals = f"{counted(sum(kind.devices for kind in kinds), 'device')} of {subject}, {free or 'none'} of them free"
+    if not any((free, cleaning, reserved, notes)):
+        return for_admins(f"{totals} (jetbridge devices lists their servers)", totals)
+    sentences = [joined(", ", [own(totals), *_describe_unready(cleaning, reserved)]), *map(own, notes[:1])]
+    if len(notes) > 1:
+        text = f"{len(notes) - 1} more held back"
+        sentences.append(for_admins(f"{text}: see jetbridge devices", text))
+    return joined(". ", sentences)
+
+
+def _describe_unready(cleaning: int, reserved: int) -> Iterator[str]:
     if cleaning:
-        verb = "waits for its cleaning" if cleaning == 1 else "wait for their cleaning"
-        parts.append(f"{cleaning} {verb} (see jetbridge devices)")
+        text = f"{cleaning} {'waits for its cleaning' if cleaning == 1 else 'wait for their cleaning'}"
+        yield for_admins(f"{text} (see jetbridge devices)", text)
     if reserved:
-        verb = "is" if reserved == 1 else "are"
-        parts.append(
-            f"{reserved} {verb} reserved in Placement (used one-time-use: jetbridge devices clean HOST ADDRESS)"
-        )
-    if notes := [note for kind in kinds for note in kind.notes]:
-        others = f". {len(notes) - 1} more held back: see jetbridge devices" if len(notes) > 1 else ""
-        return f"{', '.join(parts)}. {notes[0]}{others}"
-    if not free + cleaning + reserved:
-        parts[-1] += " (jetbridge devices lists their servers)"
-    return ", ".join(parts)
+        text = f"{reserved} {'is' if reserved == 1 else 'are'} reserved in Placement"
+        yield for_admins(f"{text} (used one-time-use: jetbridge devices clean HOST ADDRESS)", text)
 
 
 def _describe_type_mismatch(alias: str, kinds: Sequence[Existing], named: str) -> str:

@@ -27,6 +27,7 @@ from jetbridge.pci.names import PRODUCTS
 from jetbridge.pci.pool import Pool
 from jetbridge.pci.request import NumaPolicy, PciRequest, Properties
 from jetbridge.reasons import Reason
+from jetbridge.sentences.message import for_admins
 
 _GPU_VENDORS = ("10de", "1002")
 _VNIC_TYPES = {
@@ -114,7 +115,8 @@ def remote_managed(situation: FitContext, before: Candidates, after: Candidates)
 def others_drives(situation: FitContext, before: Candidates, after: Candidates) -> Reason:
     lost = total(before) - total(after)
     text = f"{_devices(lost, 'free')} {_verb(lost, 'match')} but {_is(lost)} kept for another project, whose data is on the drive"
-    hint = "an administrator can erase a drive and free it: see `jetbridge devices health`"
+    erase = "an administrator can erase a drive and free it"
+    hint = for_admins(f"{erase}: see `jetbridge devices health`", erase)
     return _reason("pci.kept_drive", situation, before, after, text, hint)
 
 
@@ -174,7 +176,7 @@ def allowed(situation: FitContext, before: Candidates, after: Candidates) -> Rea
     port_only_note = left_to_ports(situation.request, [candidate.pool for candidate in before])
     if port_only_note:
         return _reason("placement.eligible", situation, before, after, f"{text}: {port_only_note}", PHYSNET_ADVICE)
-    hint = (
+    hint = for_admins(
         "`jetbridge devices` names those that were used and wait to be cleaned, `openstack resource provider"
         " inventory list UUID` those that are reserved, and `openstack resource provider show --allocations UUID`"
         " the consumers of the others"

@@ -5,6 +5,9 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, NamedTuple
 
+from jetbridge.sentences.message import for_admins, from_form
+from jetbridge.sentences.prose import unclosed
+
 if TYPE_CHECKING:
     from jetbridge.views.states import ProblemCondition
 
@@ -38,10 +41,11 @@ class Problem(NamedTuple):
         return f"{self.cause} {self.fix}"
 
     def public_text(self, address: str) -> str:
-        """Return a text for any tenant: without an operator's note or another server's error."""
+        """Return a clause for any tenant: without an operator's note or another server's error."""
         if self.condition == "unusable":
-            return self.text
-        return f"{address} is {self.condition}; `jetbridge devices` shows why."
+            return from_form(unclosed(self.text))  # the agent has stored it without fields
+        text = f"{address} is {self.condition}"
+        return for_admins(f"{text}; `jetbridge devices` shows why", text)
 
     def to_text(self) -> str:
         return json.dumps(self._asdict())

@@ -11,6 +11,7 @@ from jetbridge.errors import Invalid, UnknownDestination
 from jetbridge.journey.spans import HopSpan, HopTracer
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import HopKind
+from jetbridge.sentences.message import worded
 
 _TRACED_KEYS = ("kind", "reason", "step")
 
@@ -33,10 +34,11 @@ def target_name(topic: str, server: str | None) -> str:
 def unserved(topic: str, server: str | None) -> UnknownDestination:
     """Return the error for a destination that no service has."""
     if topic == "compute" and server is not None:
-        return UnknownDestination(
-            f"The compute agent of host {server} is not running, or not connected."
+        template = (
+            "The compute agent of host {host} is not running, or not connected."
             " See `jetbridge status`, and run `jetbridge doctor` on that host"
         )
+        return UnknownDestination(worded(template, host=server))
     return UnknownDestination(topic=target_name(topic, server))
 
 

@@ -8,6 +8,7 @@ from typing import Any, NotRequired
 
 from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
 
+from jetbridge.sentences.message import Form
 from jetbridge.views.devices import DeviceReplacement
 from jetbridge.views.diagnosis import DoctorDevice, FunctionDetails, NetworkProbeStep
 from jetbridge.views.dry_run import DryRunPlacement
@@ -47,7 +48,7 @@ class DrainPlan(TypedDict):
 
 class FlavorCapacity(TypedDict):
     fits: int
-    reason: str | None
+    reason: Form | None
 
 
 class Capacity(TypedDict):
@@ -133,7 +134,7 @@ class RefusalAdvice(TypedDict):
 
 
 class MoveCheck(TypedDict):
-    refusal: str | None
+    refusal: Form | None
     advice: NotRequired[RefusalAdvice]
 
 

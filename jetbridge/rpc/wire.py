@@ -11,6 +11,7 @@ from jetbridge.errors import Invalid, JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.rpc.messages import plain_message
 from jetbridge.sentences import Sentence
+from jetbridge.sentences.message import Message, from_form
 
 
 @dataclass(frozen=True)
@@ -52,6 +53,8 @@ def encode_reply(payload: Mapping[str, Any]) -> dict[str, Any]:
 
 def encode_error(error: JetbridgeError) -> dict[str, Any]:
     encoded: dict[str, Any] = {"code": error.code, "message": error.message, "facts": _plain_facts(error.facts)}
+    if forms := {name: fact.form for name, fact in error.facts.items() if isinstance(fact, Message)}:
+        encoded["forms"] = forms
     if error.fix:
         encoded |= {"cause": error.cause, "fix": error.fix}
     if error.sentence is not None:
@@ -71,8 +74,8 @@ def decode_reply(reply: Any) -> dict[str, Any]:
 def decode_error(encoded: Mapping[str, Any]) -> JetbridgeError:
     """Rebuild an error. A code that this version does not know becomes a plain ``JetbridgeError``."""
     error_class = _error_classes().get(str(encoded["code"]), JetbridgeError)
-    error = error_class(str(encoded.get("cause", encoded["message"])), fix=str(encoded.get("fix", "")))
-    error.facts = dict(encoded["facts"])
+    facts = {**encoded["facts"], **{name: from_form(form) for name, form in encoded.get("forms", {}).items()}}
+    error = error_class.arrived(str(encoded.get("cause", encoded["message"])), str(encoded.get("fix", "")), facts)
     if sentence := encoded.get("sentence"):
         error.sentence = Sentence(sentence["code"], sentence["fields"])
     return error

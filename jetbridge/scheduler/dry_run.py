@@ -9,7 +9,7 @@ import threading
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 from itertools import chain, islice, zip_longest
 from typing import NamedTuple
 from uuid import uuid4
@@ -47,6 +47,7 @@ from jetbridge.scheduler.select import (
     SelectionOptions,
     select_destinations,
 )
+from jetbridge.sentences.message import ADMIN, Reader, own
 
 MAX_REASONS = 4
 """The number of refusal kinds to show, so that the result fits one screen."""
@@ -114,7 +115,8 @@ class DryRunner:
             if len(later) == count:
                 return DryRun(hosts, reasons, list(self._missing_filters(spec)))
         groups = sorted(self._explain(outcome, specs)[0].last_verdicts, key=self._closeness_to_passing, reverse=True)
-        refusals = list(_refusal_findings(groups, name_hosts))
+        reader = _reader(fleet, name_hosts)
+        refusals = list(_refusal_findings(groups, reader))
         if hosts:
             cause, fix = f"only {hosts.total()} of {count} servers fit", f"request {counted(hosts.total(), 'server')}"
         elif not refusals:
@@ -124,7 +126,7 @@ class DryRunner:
         else:
             change = smallest_change(spec, _sample_hosts(fleet, groups), partial(self._fits, context))
             cause = f"no host fits ({counted(len(fleet), 'host')} checked)"
-            fix = f"{change} (then at least one server fits)" if change else refusals[0].fix
+            fix = f"{reader.read(own(change))} (then at least one server fits)" if change else refusals[0].fix
         return DryRun(
             hosts, reasons, [Finding("request.no-host", ERROR, f"flavor {spec.flavor.name}", cause, fix), *refusals]
         )
@@ -215,6 +217,14 @@ class DryRunner:
             yield Finding("filter.missing", WARNING, "scheduler", cause, "add it to [filter_scheduler]enabled_filters")
 
 
+def _reader(fleet: Fleet, name_hosts: bool) -> Reader:
+    if name_hosts:
+        return ADMIN
+    return Reader(
+        sees_hosts=False, runs_admin_commands=False, host_names=cache(lambda: {state.host for state in fleet})
+    )
+
+
 def _bridges(choice: Choice) -> list[Group]:
     groups = (group for take in choice.taken for group in take.pool.groups)
     return [group for group in groups if group.level is Level.FABRIC and group.size > 1]
@@ -243,14 +253,14 @@ def _interleaved(lists: Iterable[Iterable[str]]) -> Iterator[str]:
     return filter(None, chain.from_iterable(zip_longest(*lists)))
 
 
-def _refusal_findings(groups: Sequence[VerdictGroup], name_hosts: bool) -> Iterator[Finding]:
+def _refusal_findings(groups: Sequence[VerdictGroup], reader: Reader) -> Iterator[Finding]:
     """Show each reason if there are few. Otherwise show one example of each rule."""
     kinds = [[group] for group in groups] if len(groups) <= MAX_REASONS else _by_rule(groups)
     for first, *others in kinds[:MAX_REASONS]:
         total = first.host_count + sum(group.host_count for group in others)
-        names = first.hosts[:2] if name_hosts else ()
+        names = first.hosts[:2] if reader.sees_hosts else ()
         location = ", ".join(names) if names else counted(first.host_count, "host")
         if rest := total - (len(names) or first.host_count):
             location += f" and {rest} similar"
         if first.reason:
-            yield refusal_finding(first.filter, first.reason, INFO, location)
+            yield refusal_finding(first.filter, first.reason, INFO, location, reader)

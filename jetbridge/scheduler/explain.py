@@ -24,6 +24,7 @@ from jetbridge.scheduler.devices import amounts_of, device_groups
 from jetbridge.scheduler.filters.devices import TOO_FEW_DEVICES
 from jetbridge.scheduler.fleet import Fleet, differences
 from jetbridge.scheduler.select import CHOSEN, Outcome
+from jetbridge.sentences.message import ADMIN, Reader, for_admins, joined, own, worded
 
 MAX_REASONS = 3
 """The number of reasons shown per filter. The rest are only counted."""
@@ -33,7 +34,8 @@ MAX_CHARACTERS = 1200
 SHORTAGE_RULES = (OTHER_DEVICES, "pci.count", TOO_FEW_DEVICES, "placement.eligible")
 """The rules that refuse a host for having too few free devices of the requested kind."""
 
-_DEVICE_SPEC_ADVICE = "[pci]device_spec must list the devices to expose (jetbridge scan prints the lines)"
+_NOT_OFFERED = "No host offers a device of {alias}: [pci]device_spec must list the devices to expose{how}"
+_SCAN = for_admins(" (jetbridge scan prints the lines)", "")
 _FINDINGS = (
     (("pci.numa", "numa"), "refused.numa", "relax the flavor's NUMA, CPU pinning or page size keys"),
     ((LOST_CARD,), "refused.devices", "put the card back"),
@@ -53,10 +55,14 @@ _FINDINGS = (
 
 
 class Explainer:
-    """Adds the fleet's device totals to refusals. It recounts only the hosts that changed. Thread-safe."""
+    """Adds the fleet's device totals to refusals. It recounts only the hosts that changed. Thread-safe.
 
-    def __init__(self, database: Database, hosts: Callable[[], Fleet]) -> None:
+    ``plug_ins`` names the filters of other packages, whose words may name a host.
+    """
+
+    def __init__(self, database: Database, hosts: Callable[[], Fleet], plug_ins: Collection[str] = ()) -> None:
         self._database = database
+        self._plug_ins = plug_ins
         self._hosts = hosts
         self._lock = threading.Lock()  # guards the fields below
         self._fleet = Fleet(())
@@ -67,6 +73,7 @@ class Explainer:
 
     def explain(self, outcome: Outcome, specs: Sequence[RequestSpec]) -> tuple[Outcome, str]:
         """Return the outcome with corrected verdicts, and the message of a refusal."""
+        outcome = _with_own_words(outcome, self._plug_ins)
         if outcome.selections is not None:
             return _without_wrong_hints(outcome, {label(one) for spec in specs for one in spec.pci_requests}), ""
         spec = specs[len(outcome.verdicts) - 1]
@@ -124,11 +131,23 @@ class Explainer:
                     yield each.name, f"{total} {each.name} in all, {self._free[each] or 'none'} of them free"
 
 
+def _with_own_words(outcome: Outcome, plug_ins: Collection[str]) -> Outcome:
+    def declared(group: VerdictGroup) -> VerdictGroup:
+        if (reason := group.reason) is None:
+            return group
+        declare = str if group.filter in plug_ins else own
+        return replace(
+            group, reason=replace(reason, text=declare(reason.text), hint=reason.hint and declare(reason.hint))
+        )
+
+    return replace(outcome, verdicts={uuid: tuple(map(declared, groups)) for uuid, groups in outcome.verdicts.items()})
+
+
 def _mark_not_built(outcome: Outcome) -> Outcome:
     """Note in the earlier servers' verdicts that they are not built, because the last one found no host."""
     note = f"; not built, since server {len(outcome.verdicts)} of the request found none"
     return _reworded(
-        outcome, lambda reason: replace(reason, text=reason.text + note) if reason.rule == CHOSEN else reason
+        outcome, lambda reason: replace(reason, text=own(reason.text + note)) if reason.rule == CHOSEN else reason
     )
 
 
@@ -161,7 +180,8 @@ def refusal_message(
     spec = specs[number - 1]
     which = f"For server {number} of {len(specs)} in the request: " if len(specs) > 1 else ""
     if not outcome.last_verdicts and spec.force_host is not None:
-        return f"{which}The host {spec.force_host}, which the server was sent to, is not known."
+        template = "{which}The host {host}, which the server was sent to, is not known."
+        return worded(template, which=own(which), host=spec.force_host)
     notes = ""
     if number > 1:
         notes += f". {counted(number - 1, 'server')} earlier in the request counted as built"
@@ -169,7 +189,7 @@ def refusal_message(
     if outcome.pending:
         notes += f". {counted(outcome.pending, 'server')} with pending builds counted"
     totals = {**describe_totals(spec.pci_requests, existing, _classes_by_request(spec)), **(class_totals or {})}
-    return which + summary(outcome.last_verdicts, totals, with_pending=bool(notes)) + notes
+    return joined("", [own(which), summary(outcome.last_verdicts, totals, with_pending=bool(notes)), own(notes)])
 
 
 def _classes_by_request(spec: RequestSpec) -> dict[str, str]:
@@ -187,17 +207,16 @@ def summary(
     means that ``groups`` counted devices for pending servers, which ``totals`` does not.
     """
     if not groups:
-        return "No compute host is known: start an agent and check its log."
+        return own("No compute host is known: start an agent and check its log.")
     totals = totals or {}
     by_filter, reasons = _describe_filters(groups)
     considered = counted(sum(group.host_count for group in groups), "host")
-    sentences = [f"{considered} considered: {by_filter}"]
+    sentences: list[str] = [joined(": ", [own(f"{considered} considered"), by_filter])]
     sentences += _describe_shortages(groups, reasons, totals, with_pending)
     offered = [alias for alias, words in totals.items() if words is not None]
     if hints := _hints(reasons, offered):
-        sentences.append(f"{'Hint' if len(hints) == 1 else 'Hints'}: {'; '.join(hints)}")
-    text = ". ".join(sentences)
-    return text if len(text) <= MAX_CHARACTERS else text[: MAX_CHARACTERS - 1].rstrip() + "…"
+        sentences.append(joined(": ", [own("Hint" if len(hints) == 1 else "Hints"), joined("; ", hints)]))
+    return joined(". ", sentences, MAX_CHARACTERS)
 
 
 def _describe_filters(groups: Sequence[VerdictGroup]) -> tuple[str, list[Reason]]:
@@ -211,9 +230,9 @@ def _describe_filters(groups: Sequence[VerdictGroup]) -> tuple[str, list[Reason]
     for name, count in refused.most_common():
         counts = _count_reasons(group for group in groups if group.filter == name)
         by = "by" if parts else "refused by"
-        parts.append(f"{count} {by} {name} ({_describe_reasons(counts)})")
+        parts.append(worded("{hosts} ({why})", hosts=own(f"{count} {by} {name}"), why=_describe_reasons(counts)))
         reasons += [reason for reason, _ in counts[:MAX_REASONS]]
-    return ", ".join(parts), reasons
+    return joined(", ", parts), reasons
 
 
 def _describe_shortages(
@@ -224,7 +243,8 @@ def _describe_shortages(
     # A host that was refused for another reason may have enough devices, so nothing can then be said of all hosts.
     all_lack_devices = all(group.reason and group.reason.rule in SHORTAGE_RULES for group in groups)
     maxima = _per_host_maxima(groups) if all_lack_devices and not with_pending else {}
-    sentences, scarce, not_offered = [], [], []
+    sentences: list[str] = []
+    scarce, not_offered = [], []
     for alias, words in totals.items():
         if alias not in lacking:
             continue
@@ -232,11 +252,11 @@ def _describe_shortages(
             not_offered.append(alias)
         else:
             scarce.append(alias)
-            sentences.append(words + maxima.get(alias, ""))
+            sentences.append(joined("", [own(words), own(maxima.get(alias, ""))]))
     if not_offered:
-        sentences.append(f"No host offers a device of {' or '.join(not_offered)}: {_DEVICE_SPEC_ADVICE}")
+        sentences.append(worded(_NOT_OFFERED, alias=" or ".join(not_offered), how=_SCAN))
     if len(scarce) > 1 and all_lack_devices:
-        sentences.append(f"No host has enough of {' and '.join(scarce)} at once")
+        sentences.append(own(f"No host has enough of {' and '.join(scarce)} at once"))
     return sentences
 
 
@@ -270,11 +290,15 @@ def _count_reasons(groups: Iterable[VerdictGroup]) -> list[tuple[Reason, int]]:
 def _describe_reasons(counts: Sequence[tuple[Reason, int]]) -> str:
     if len(counts) == 1:
         return counts[0][0].text
-    texts = [f"{counted(hosts, 'host')}: {reason.text}" for reason, hosts in counts[:MAX_REASONS]]
+    texts = [joined(": ", [own(counted(hosts, "host")), reason.text]) for reason, hosts in counts[:MAX_REASONS]]
     rest = sum(hosts for _, hosts in counts[MAX_REASONS:])
-    return "; ".join([*texts, f"{counted(rest, 'host')} for other reasons"] if rest else texts)
+    return joined("; ", [*texts, own(f"{counted(rest, 'host')} for other reasons")] if rest else texts)
 
 
-def refusal_finding(filter_name: str | None, reason: Reason, severity: Severity, hosts: str) -> Finding:
+def refusal_finding(
+    filter_name: str | None, reason: Reason, severity: Severity, hosts: str, reader: Reader = ADMIN
+) -> Finding:
     code, fix = next((code, fix) for prefixes, code, fix in _FINDINGS if reason.rule.startswith(prefixes))
-    return Finding(code, severity, hosts, f"{filter_name}: {reason.text}", reason.hint or fix)
+    return Finding(
+        code, severity, hosts, f"{filter_name}: {reader.read(reason.text)}", reader.read(reason.hint or own(fix))
+    )

@@ -15,11 +15,12 @@ from jetbridge.reasons import LOST_CARD, Reason
 from jetbridge.scheduler.devices import DeviceMatcher
 from jetbridge.scheduler.filters.devices import DeviceFilter, PciPassthroughFilter
 from jetbridge.scheduler.filters.host import ResourceFilter
+from jetbridge.sentences.message import for_admins, own
 
 _REASON = Reason(
     LOST_CARD,
-    "a card that the server needs is missing or does not respond",
-    hint="an admin finds it with `jetbridge devices health`",
+    own("a card that the server needs is missing or does not respond"),
+    hint=for_admins("an admin finds it with `jetbridge devices health`"),
 )
 _COUNTING_FILTERS = (ResourceFilter.name, PciPassthroughFilter.name, DeviceFilter.name)
 

@@ -60,6 +60,7 @@ from jetbridge.scheduler.queue.shortage import find_shortages
 from jetbridge.scheduler.select import HostLimits, Outcome, SelectionOptions
 from jetbridge.scheduler.snapshot import SnapshotCache
 from jetbridge.scheduler.weighers import WeigherOptions
+from jetbridge.sentences.message import form_of, joined, own
 from jetbridge.steps import competitors
 
 logger = logging.getLogger(__name__)
@@ -115,7 +116,8 @@ class SchedulerManager:
         self._reservations = Reservations(database, settings, self._reader)
         self.queue.on_pass.append(self._reservations.review_once_hosts_can_be_back)
         self._growth = GrowthChecks(database, self._reader)
-        self._explainer = Explainer(database, self._snapshot.hosts)
+        plug_ins = {one.name for one in filters if not type(one).__module__.startswith("jetbridge.")}
+        self._explainer = Explainer(database, self._snapshot.hosts, plug_ins)
         self._dry_runner = DryRunner(self._options, placement, self._explainer.explain)
         self._capacity = CapacityCounter(self._options, self._view)
 
@@ -200,7 +202,7 @@ class SchedulerManager:
         except NeverFits:
             prefix = f"{NEVER_FITS}. "
         outcome, message = self._explainer.explain(outcome, request.specs)
-        reply: replies.MoveCheck = {"refusal": NoValidHost(reason=prefix + message).message}
+        reply: replies.MoveCheck = {"refusal": form_of(NoValidHost(reason=joined("", [own(prefix), message])).message)}
         if "alternatives" in payload:
             rules = [] if prefix else sorted({group.reason.rule for group in outcome.last_verdicts if group.reason})
             fitting = [name for name, spec in payload["alternatives"].items() if self._starts_now(request_of(spec))]
@@ -302,7 +304,7 @@ class SchedulerManager:
         try:
             return (WaitsForDevices if self._admissions.enqueue(request) else NoValidHost)(reason=message)
         except NeverFits:
-            return NoValidHost(reason=f"{NEVER_FITS}. {message}")
+            return NoValidHost(reason=joined(". ", [own(NEVER_FITS), message]))
 
     def _update_view(self, specs: Sequence[RequestSpec], *, current: bool) -> bool:
         """Add the facts that only Placement has to the host states, if they matter. Return whether any changed."""
@@ -377,7 +379,7 @@ class SchedulerManager:
         counts = self._capacity.count(context, self._snapshot.hosts(), specs, self._admissions.guard(specs))
         return {
             "capacity": [
-                {"fits": fits, "reason": self._explainer.explain(refusal, [spec])[1] if refusal else None}
+                {"fits": fits, "reason": form_of(self._explainer.explain(refusal, [spec])[1]) if refusal else None}
                 for spec, (fits, refusal) in zip(specs, counts, strict=True)
             ]
         }

@@ -17,6 +17,7 @@ from jetbridge.pci.explain import PHYSNET_ADVICE
 from jetbridge.placement.groups import OWNERS
 from jetbridge.placement.names import CUSTOM, is_trait
 from jetbridge.reasons import Reason, counted
+from jetbridge.sentences.message import for_admins, joined, own
 
 CONFLICT = "placement.room"
 """The rule ID for insufficient capacity at allocation: a concurrent request took the resources. A retry may succeed."""
@@ -24,9 +25,9 @@ CONFLICT = "placement.room"
 MAX_CARDS_SHOWN = 4
 """The number of cards per host whose usage a refusal shows. Reading it from Placement costs two or three requests."""
 
-ENABLE_VGPUS = "set [devices]enabled_mdev_types to one of the types that `jetbridge vgpu types` lists"
+ENABLE_VGPUS = for_admins("set [devices]enabled_mdev_types to one of the types that `jetbridge vgpu types` lists")
 
-_FIND_UUID = "to find the UUID, run `openstack resource provider list --name HOST`"
+_FIND_UUID = for_admins("to find the UUID, run `openstack resource provider list --name HOST`")
 _CLASS_IN_ERROR = re.compile(r"for '?([A-Z0-9_]+)'? on")
 
 
@@ -40,14 +41,15 @@ class CardUsage:
     forbidden_traits: Collection[str] = ()
     withheld: str | None = None  # why the card is not offered, as in DeviceInventory
 
-    def __str__(self) -> str:
+    def described(self) -> str:
         if self.withheld == NO_INSTANCES:
             return (
                 f"the driver of card {self.name} has no instances available, as in MIG mode without GPU instances"
                 " (see jetbridge doctor)"
             )
         if self.withheld:
-            return f"card {self.name} is {self.withheld} (see jetbridge devices health)"
+            text = f"card {self.name} is {self.withheld}"
+            return for_admins(f"{text} (see jetbridge devices health)", text)
         amounts = " and ".join(f"{free} of {total} {name}" for name, (free, total) in sorted(self.amounts.items()))
         traits = _names_with_prefix(" and lacks trait ", self.missing_traits) + _names_with_prefix(
             " and has trait ", self.forbidden_traits
@@ -67,11 +69,12 @@ def describe_group(group: RequestGroup) -> str:
     )
 
 
-def describe_cards(cards: Sequence[CardUsage]) -> str:
-    """Describe the cards, as in ``: card pci_0000_3b_00_0 has 0 of 16 VGPU free``. Empty if none was examined."""
-    shown = [str(card) for card in cards if card.amounts or card.withheld]
-    others = f", and {counted(len(cards) - len(shown), 'other card')}" if len(cards) > len(shown) else ""
-    return f": {', '.join(shown)}{others}" if shown else ""
+def with_cards(text: str, cards: Sequence[CardUsage]) -> str:
+    """Add the cards that were examined, as in ``: card pci_0000_3b_00_0 has 0 of 16 VGPU free``."""
+    shown = [own(card.described()) for card in cards if card.amounts or card.withheld]
+    if shown and len(cards) > len(shown):
+        shown.append(own(f"and {counted(len(cards) - len(shown), 'other card')}"))
+    return joined(": ", [own(text), joined(", ", shown)])
 
 
 def none_free(
@@ -86,11 +89,9 @@ def none_free(
     ``reserved`` counts the alias's devices that are free in the database but reserved in Placement.
     ``left_to_ports`` is a message about matching devices that a ``physical_network`` tag restricts to SR-IOV ports.
     """
-    text = f"Placement has no free {describe_group(group)}{describe_cards(cards)}"
-    if reserved:
-        text += f": {reserved} {'is' if reserved == 1 else 'are'} reserved there"
-    if left_to_ports:
-        text += f": {left_to_ports}"
+    free = with_cards(f"Placement has no free {describe_group(group)}", cards)
+    held_back = f"{reserved} {'is' if reserved == 1 else 'are'} reserved there" if reserved else ""
+    text = joined(": ", [free, own(held_back), own(left_to_ports)])
     hint = PHYSNET_ADVICE if left_to_ports else _candidate_list_hint(group)
     return Reason("placement.eligible", text, request=alias, before=0, after=0, hint=hint)
 
@@ -104,7 +105,7 @@ def too_few(groups: Sequence[RequestGroup], providers: int, cards: Sequence[Card
     """Return the reason for groups that each have an eligible provider, but cannot all be served together."""
     policy = ", each from a different provider because of group_policy isolate" if isolate else ""
     wanted = "; ".join(map(describe_group, groups))
-    text = f"Placement has too few providers for all of {wanted}{policy}{describe_cards(cards)}"
+    text = with_cards(f"Placement has too few providers for all of {wanted}{policy}", cards)
     return Reason("placement.eligible", text, before=providers, after=0, hint=_candidate_list_hint(groups[0]))
 
 
@@ -113,8 +114,10 @@ def _candidate_list_hint(group: RequestGroup) -> str:
     options += [f"--required {name}" for name in sorted(group.required)]
     options += [f"--forbidden {name}" for name in sorted(group.forbidden)]
     options += [f"--member-of {uuid}" for uuid in sorted(group.member_of)]
-    cards = "; to see the cards, run `jetbridge vgpu types`" if DEFAULT_CLASS in group.resources else ""
-    return f"to see the eligible providers, run `openstack allocation candidate list {' '.join(options)}`{cards}"
+    hint = for_admins(f"to see the eligible providers, run `openstack allocation candidate list {' '.join(options)}`")
+    if DEFAULT_CLASS in group.resources:
+        return joined("; ", [hint, for_admins("to see the cards, run `jetbridge vgpu types`")])
+    return hint
 
 
 def unknown(error: PlacementUnknownName, left_to_ports: str = "") -> Reason:
@@ -135,7 +138,7 @@ def conflict(error: PlacementConflict, inventories: Iterable[DeviceInventory] = 
     if names := sorted(set(_CLASS_IN_ERROR.findall(text))):
         cards = {each.name for each in inventories if each.provider and each.provider in text}
         text = f"Placement has not enough {' and '.join(names)} free{_names_with_prefix(' on card ', cards)}"
-    hint = f"to see the host's usage, run `openstack resource provider usage show UUID`; {_FIND_UUID}"
+    hint = for_admins(f"to see the host's usage, run `openstack resource provider usage show UUID`; {_FIND_UUID}")
     return Reason(CONFLICT, text, hint=hint)
 
 
@@ -143,7 +146,7 @@ def host_aggregates(*, missing: Collection[str] = (), forbidden: Collection[str]
     text = _names_with_prefix("the host is not in aggregate ", missing) or (
         f"{_names_with_prefix('the host is in aggregate ', forbidden)}, which the flavor forbids"
     )
-    hint = f"to see its aggregates, run `openstack resource provider aggregate list UUID`; {_FIND_UUID}"
+    hint = for_admins(f"to see its aggregates, run `openstack resource provider aggregate list UUID`; {_FIND_UUID}")
     return Reason("placement.aggregates", text, hint=hint)
 
 
@@ -151,7 +154,7 @@ def host_traits(*, missing: Collection[str] = (), forbidden: Collection[str] = (
     text = _names_with_prefix("the host lacks the trait ", missing) or (
         f"{_names_with_prefix('the host has the trait ', forbidden)}, which the flavor forbids"
     )
-    hint = f"to see its traits, run `openstack resource provider trait list UUID`; {_FIND_UUID}"
+    hint = for_admins(f"to see its traits, run `openstack resource provider trait list UUID`; {_FIND_UUID}")
     return Reason("placement.traits", text, hint=hint)
 
 

@@ -17,6 +17,7 @@ from jetbridge.pci.flavor import ALIAS_KEY, IMAGE_POLICY_KEY, POLICY_KEY
 from jetbridge.pci.request import NumaPolicy, PciRequest
 from jetbridge.placement.groups import flavor_groups, groups_of
 from jetbridge.placement.host_traits import with_host_traits
+from jetbridge.sentences.message import for_admins
 
 Fits = Callable[[RequestSpec, Sequence[HostState]], bool]
 
@@ -37,7 +38,10 @@ def smallest_change(spec: RequestSpec, hosts: Sequence[HostState], fits: Fits) -
         return amounts[bisect_left(amounts, True, lo=1, key=lambda amount: not helps(change(amount))) - 1]
 
     if fits(spec, [replace(host, enabled=True) for host in hosts if not host.enabled]):
-        return "enable a disabled host: openstack compute service set --enable HOST nova-compute"
+        return for_admins(
+            "enable a disabled host: openstack compute service set --enable HOST nova-compute",
+            "ask an administrator to enable a disabled host",
+        )
     if fits(spec, [replace(host, alive=True) for host in hosts if not host.alive]):
         return "start the compute service of a host that is down"
     for text, changed in _relaxations(spec):

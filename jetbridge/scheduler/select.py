@@ -26,6 +26,7 @@ from jetbridge.scheduler.filters.guest import tolerated_platforms
 from jetbridge.scheduler.filters.subset import SubsetFilter
 from jetbridge.scheduler.fleet import Fleet, union
 from jetbridge.scheduler.weighers import Score, WeigherOptions, deciding_weigher, group_preference, scores
+from jetbridge.sentences.message import for_admins
 
 logger = logging.getLogger(__name__)
 
@@ -69,7 +70,9 @@ class HostLimits(NamedTuple):
     """The hosts that a request must avoid and why, and the host on which a resized server stays if it fits."""
 
     excluded: Collection[str] = ()
-    reason: Reason = Reason("host.tried", "the build already failed there", hint="`jetbridge journey SERVER` tells why")
+    reason: Reason = Reason(
+        "host.tried", "the build already failed there", hint=for_admins("`jetbridge journey SERVER` tells why")
+    )
     own_host: str | None = None
     promised: Promised | None = None
     other_reasons: Sequence[tuple[Reason, Collection[str]]] = ()  # for some of the excluded hosts

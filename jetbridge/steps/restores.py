@@ -43,6 +43,7 @@ from jetbridge.model.workflow import (
     Workflow,
     is_deleting,
 )
+from jetbridge.sentences.message import own
 from jetbridge.steps import jobs, notice_events, reservation_notices, workflows
 
 logger = logging.getLogger(__name__)
@@ -91,7 +92,7 @@ def cancel(conn: Connection, server: Server | None, operation: Operation) -> Ope
     workflow = WORKFLOWS[operation.kind]
     details = replace(
         operation.fields,
-        error=f"{REASON} {workflow.after_restore}" if server else REASON,
+        error=own(f"{REASON} {workflow.after_restore}" if server else REASON),
         error_code=restores.CANCELLED,
         has_token=False,
         preempted=False,  # or the release would be followed by a start

@@ -36,6 +36,7 @@ from jetbridge.model.workflow import (
     storing,
 )
 from jetbridge.rpc.bus import Bus
+from jetbridge.sentences.message import joined, worded
 from jetbridge.steps import workflows
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Moment, Observer
@@ -255,10 +256,10 @@ class Runner:
             part = run.current_part
             if part is None and WORKFLOWS[stored.kind].long:
                 part = stored.step
-            error = f"{error_text(cause)} (step {part})" if part else error_text(cause)
+            error = worded("{error} (step {step})", error=error_text(cause), step=part) if part else error_text(cause)
             if details.error is None:
                 details.error_host = self.host
-            details.error = ". Then: ".join(filter(None, (details.error, error)))
+            details.error = joined(". Then: ", [details.error, error]) if details.error else error
             details.error_code = details.error_code or type(cause).__name__
         advanced = workflows.at_step(conn, server, stored, details, name, run.result)
         if self.stopping():  # its hosts count as down, but only until the process is back

@@ -14,6 +14,7 @@ from jetbridge.model.operation import Operation
 from jetbridge.model.turn_rules import with_values
 from jetbridge.model.waiting import WAIT_KEY, longest_wait, requested_wait, wait_seconds
 from jetbridge.model.workflow import WAIT, WAIT_EVENT, Update, storing
+from jetbridge.sentences.message import own
 from jetbridge.steps import workflows
 from jetbridge.steps.runner import StepRun
 
@@ -100,7 +101,7 @@ def give_up(conn: Connection, server_uuid: str, operation_id: int, error: Jetbri
 def cancel(conn: Connection, server_uuid: str, operation_id: int, down_time: int) -> Operation:
     """Fail an operation that is in a cancellable step. A step that is running notices that itself, and stops."""
     _, operation = workflows.lock(conn, server_uuid, operation_id)
-    error = WaitEnded(reason="it was cancelled.")
+    error = WaitEnded(reason=own("it was cancelled."))
     failure = storing(error=error.message, error_code=error.code, fault_code=error.http_status, cancelled=True)
     operation = operations.save(conn, operation.updated(failure))
     return workflows.skip_blocked_steps(conn, operation, down_time)

@@ -44,11 +44,12 @@ from jetbridge.model.workflow import (
     storing,
 )
 from jetbridge.rpc.bus import Bus, Payload
+from jetbridge.sentences.message import own, worded
 from jetbridge.steps import durations, jobs, notice_events
 
 logger = logging.getLogger(__name__)
 
-DELETED = "The server was deleted."
+DELETED = own("The server was deleted.")
 _HOST_SITES = (Site.SOURCE, Site.TARGET, Site.RELEASED, Site.DISK)
 
 
@@ -142,7 +143,7 @@ def make_way(conn: Connection, server: Server, overlap: Overlap, name: str) -> N
         raise error
     for operation in unfinished:
         if workflow_of(operation).needs.overlap is Overlap.POWER:
-            details = replace(operation.fields, error=f"A later {name} replaced this operation.")
+            details = replace(operation.fields, error=own(f"A later {name} replaced this operation."))
             go_to(conn, server, operation, details, END)
 
 
@@ -211,13 +212,14 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
         return
     details, uuid = operation.fields, server.uuid
     request_id, error, note = details.request_id, details.error, None
+    failure = failure_code(workflow_of(operation), details)
     if error is not None:
         result = state_after_failure(details, result)
     changes: servers.Changes = {"launched_at": utcnow()} if result is states.BUILT else {"progress": 0}
     # An operation that was replaced or never ran must not hide the fault of a server in ERROR.
     is_fault = details.error_code is not None or result is not states.TASK_ENDED
     if result and servers.transition(conn, uuid, result, **changes) and error and is_fault:
-        faults.add(conn, uuid, details.fault_code, error, host=operation.host)
+        faults.add(conn, uuid, details.fault_code, error, failure=failure, host=operation.host)
     if error is not None:
         note = _error_note(workflow_of(operation), details)
     elif details.disk_left_behind and details.action == states.RECOVER.name:
@@ -227,9 +229,9 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     elif details.disk_left_behind:
         note = "The local disk could not follow, so the server was rebuilt from its image. The old disk stays on the old host."
     actions.finish_events(conn, uuid, request_id, failed=error is not None, details=error or note)
-    actions.finish(conn, uuid, request_id, error=error, failure=failure_code(workflow_of(operation), details))
+    actions.finish(conn, uuid, request_id, error=error, failure=failure)
     if note is not None:
-        actions.set_message(conn, uuid, request_id, note)
+        actions.set_message(conn, uuid, request_id, own(note))
     if not jobs.action_ended(conn, server, operation):
         notice_events.action_ended(conn, server, operation, details)
     if operation.step != notice_events.REQUEUE:  # a preempted server asks for the same turn again
@@ -252,7 +254,7 @@ def _error_note(workflow: Workflow, details: Details) -> str | None:
             f"Error: The hypervisor could not {details.action} the guest. An administrator can read why with"
             " `openstack server event show`."
         )
-    return f"Error: {details.error}"
+    return worded("Error: {error}", error=details.error)
 
 
 def workflow_of(operation: Operation) -> Workflow:
@@ -301,8 +303,8 @@ def fallback_step(
         return str(step.on_error), operation.fields.error
     if not (down and step.if_down and (fenced or not step.fenced)):
         return None
-    error = None if step.optional else f"Host {operation.host} went down in step {operation.step}."
-    return step.if_down, operation.reason or error
+    error = worded("Host {host} went down in step {step}.", host=operation.host, step=operation.step)
+    return step.if_down, operation.reason or (None if step.optional else error)
 
 
 def after_fallbacks(conn: Connection, server: Server | None, operation: Operation, down_time: int) -> Operation:

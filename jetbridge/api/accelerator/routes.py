@@ -15,8 +15,8 @@ from jetbridge.api import fields
 from jetbridge.api.accelerator.views import arq_view, deployable_view, device_view, profile_view
 from jetbridge.api.call import ContextOf
 from jetbridge.api.fields import LongDescription, Name, Text, Uuid, Whole, is_uuid
-from jetbridge.api.host_names import SHOW_HOST
 from jetbridge.api.policy import needs
+from jetbridge.api.readers import SHOW_HOST
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.accelerator import Arq
 from jetbridge.model.context import RequestContext

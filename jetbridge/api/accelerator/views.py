@@ -6,8 +6,8 @@ import json
 from datetime import datetime
 from typing import Any
 
-from jetbridge.api.host_names import HIDDEN
 from jetbridge.model.accelerator import Accelerator, Arq, DeviceProfile
+from jetbridge.sentences.message import HIDDEN
 
 
 def profile_view(profile: DeviceProfile, url: str) -> dict[str, Any]:

@@ -11,12 +11,11 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple, cast
 
 from jetbridge.api import shortages
-from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.advice import Advice, advice
 from jetbridge.api.agents import SOURCE
 from jetbridge.api.call import Call
-from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.jetbridge.device_names import DeviceNames
+from jetbridge.api.readers import reader_of
 from jetbridge.db import request_specs
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model import states
@@ -29,6 +28,7 @@ from jetbridge.model.time_limit import format_duration
 from jetbridge.model.workflow import CONFINED_BY_QUOTA, Action
 from jetbridge.rpc.replies import MoveCheck
 from jetbridge.sentences import Sentence, remedies
+from jetbridge.sentences.message import from_form
 from jetbridge.sentences.template import Value
 from jetbridge.steps import waiting
 
@@ -152,9 +152,8 @@ def require_fit(
     reply = _check(call, server, action, spec, may_wait=may_wait and workflow.may_wait, alternatives=others)
     if (refusal := reply["refusal"]) is None:
         return
-    # This is the text that a failed build stores as its fault. It quotes Placement, agents and filters of other packages.
     with call.services.database.read() as conn:
-        verdict = hide_admin_commands(context, redact_hosts(hidden_hosts(conn, context, [refusal]), refusal))
+        verdict = reader_of(conn, context).read(from_form(refusal))
         names = DeviceNames.read(conn)
     tried, how_to_wait = reply["advice"], _how_to_wait(server, action, spec)
     user_name = call.authenticator.user_name

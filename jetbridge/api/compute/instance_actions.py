@@ -11,12 +11,11 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Query, Request
 
 from jetbridge.api import server_sentences
-from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_views import host_id, microseconds
-from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.paging import Listing, next_link, page_of, refuse_unknown, split_page
 from jetbridge.api.policy import needs
+from jetbridge.api.readers import reader_of
 from jetbridge.api.times import parse_time
 from jetbridge.db import actions as db
 from jetbridge.db import servers
@@ -56,14 +55,14 @@ def index(
         if not call.at_least(PAGES_SINCE):
             return {
                 "instanceActions": [
-                    _action(call, server, each) for each in _redacted(call, conn, db.of_server(conn, uuid))
+                    _action(call, server, each) for each in _worded(call, conn, db.of_server(conn, uuid))
                 ]
             }
         since = parse_time("changes-since", listing.changes_since)
         before = parse_time("changes-before", listing.changes_before)
         page = page_of(listing, {})
         found = (each for each in db.after_marker(conn, uuid, page) if _touched_within(each, since, before))
-        items, more = split_page(_redacted(call, conn, list(islice(found, page.limit))), page)
+        items, more = split_page(_worded(call, conn, list(islice(found, page.limit))), page)
     content: dict[str, Any] = {"instanceActions": [_action(call, server, action) for action in items]}
     if more:
         path = f"/servers/{server_id}/os-instance-actions"
@@ -71,14 +70,9 @@ def index(
     return content
 
 
-def _redacted(call: Call, conn: Connection, actions: Sequence[Action]) -> list[Action]:
-    hosts = hidden_hosts(conn, call.context, (action.message for action in actions))
-    return [
-        replace(
-            action, message=action.message and hide_admin_commands(call.context, redact_hosts(hosts, action.message))
-        )
-        for action in actions
-    ]
+def _worded(call: Call, conn: Connection, actions: Sequence[Action]) -> list[Action]:
+    read = reader_of(conn, call.context).read
+    return [replace(action, message=action.message and db.shortened(read(action.message))) for action in actions]
 
 
 def _touched_within(action: Action, since: datetime | None, before: datetime | None) -> bool:
@@ -97,7 +91,7 @@ def show(server_id: str, request_id: str, call: ComputeCall) -> dict[str, Any]:
             action, events = db.get(conn, server.uuid, request_id)
         except NotFound:
             raise NotFound(f"Action {request_id} not found on server {server_id}.") from None
-        (action,) = _redacted(call, conn, [action])
+        (action,) = _worded(call, conn, [action])
     view = _action(call, server, action)
     if call.allowed("os_compute_api:os-instance-actions:events") or call.at_least(EVENTS_FOR_ALL_SINCE):
         view["events"] = [_event(call, server, event) for event in events]

@@ -53,6 +53,7 @@ from jetbridge.errors import (
 from jetbridge.model import states, workflow
 from jetbridge.model.server import Server, VmState
 from jetbridge.pci.port import ACCELERATOR_VNICS
+from jetbridge.sentences.message import own
 from jetbridge.steps import notice_events, workflows
 
 router = APIRouter(tags=["servers"])
@@ -122,7 +123,7 @@ def _reset_state(call: Call, server_id: str, argument: Any) -> Response:
         if server.host is None and state is VmState.ACTIVE:
             raise Conflict(f"Instance {server.uuid} is on no host, so it cannot become {state}. Delete it.")
         db.transition(conn, server.uuid, states.to_state(state))
-        message = f"An administrator reset the server's state to {state}."
+        message = own(f"An administrator reset the server's state to {state}.")
         actions.finish_all(conn, server.uuid, error=message)
         notice_events.server_changed(conn, call.context, server, "reset", state=state.value)
         if state is VmState.ERROR:

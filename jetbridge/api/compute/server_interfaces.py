@@ -11,12 +11,11 @@ from fastapi import APIRouter, Response
 from pydantic import Field
 
 from jetbridge import limits
-from jetbridge.api.agents import call_agent, cancel_unsent, send_operations
+from jetbridge.api.agents import call_agent, cancel_unsent, raise_failure, send_operations
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_create import admit_ports, require_unpromised
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.fields import Body, IpAddress, Line, Tag
-from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.microversions import check_request
 from jetbridge.api.policy import needs
 from jetbridge.db import operations
@@ -38,7 +37,6 @@ from jetbridge.model.workflow.details import NicChange
 from jetbridge.network.nics import NicRequest, choose, request_of
 from jetbridge.pci.port import ACCELERATOR_VNICS
 from jetbridge.pci.request import PciRequest
-from jetbridge.rpc.wire import decode_error
 from jetbridge.steps import workflows
 
 router = APIRouter(tags=["servers"])
@@ -137,9 +135,7 @@ def _run_to_end(call: Call, server: Server, operation: Operation) -> Details:
     with call.services.database.read() as conn:
         operation = operations.get(conn, operation.id)
     details = operation.fields
-    if details.error is not None:
-        with redact_host_in_errors(call.context, server.host):
-            raise decode_error({"code": details.error_code or Conflict.__name__, "message": details.error, "facts": {}})
+    raise_failure(call, details)
     if operation.state != "done":  # the broker redelivered the call after the agent died
         raise InterfaceAttachFailed(server=server.uuid, reason="the request was interrupted. Retry it.")
     return details

@@ -13,7 +13,7 @@ from jetbridge.api.call import Call
 from jetbridge.api.compute.flavor_views import embedded, links, reference
 from jetbridge.api.compute.security_groups import names_of
 from jetbridge.api.compute.server_addresses import Addresses
-from jetbridge.api.host_names import visible_faults
+from jetbridge.api.readers import visible_faults
 from jetbridge.db import aggregates, images, server_groups, services
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection

@@ -228,7 +228,7 @@ def request_forms(span: Span, facts: Facts) -> list[DeviceRequestForm]:
     elif service == "scheduler":
         ended = span.started_at + timedelta(seconds=span.seconds)
         found["pool"] = [
-            each.group.hosts[0] + each.group.reason.text.removeprefix("chosen")
+            f"{each.group.hosts[0]} was {each.group.reason.text}"
             for each in facts.verdicts
             if each.group.reason and each.group.reason.rule == "chosen" and span.started_at <= each.created_at <= ended
         ]

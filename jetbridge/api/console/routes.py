@@ -18,7 +18,6 @@ from jetbridge.api.console import client_wheel, flavor_devices, fleet, journeys,
 from jetbridge.api.console.reservable import reservable_flavors
 from jetbridge.api.console.revision import revision_of
 from jetbridge.api.fields import Body
-from jetbridge.api.host_names import SHOW_HOST
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.guest_state import guest_states
 from jetbridge.api.jetbridge.jobs import job_view
@@ -26,6 +25,7 @@ from jetbridge.api.jetbridge.load import summaries
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.jetbridge.usage import usage
 from jetbridge.api.policy import needs
+from jetbridge.api.readers import SHOW_HOST
 from jetbridge.api.results import returns, returns_file
 from jetbridge.api.times import parse_time
 from jetbridge.config.volume_options import uses_cinder

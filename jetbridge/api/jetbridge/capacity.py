@@ -7,11 +7,11 @@ from collections import Counter
 from fastapi import APIRouter
 
 from jetbridge.api import shortages
-from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.flavor_request import request_for
 from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.jetbridge.device_names import DeviceNames
+from jetbridge.api.readers import reader_of
 from jetbridge.api.results import returns
 from jetbridge.db import flavors, lost_devices, queue, request_specs
 from jetbridge.db.gpus import gpu_models
@@ -24,6 +24,7 @@ from jetbridge.model.time_limit import limit_seconds
 from jetbridge.model.waiting import is_preemptible, longest_wait, wait_seconds
 from jetbridge.quota import demand, resources
 from jetbridge.quota.checks import Headroom
+from jetbridge.sentences.message import from_form
 from jetbridge.views.capacity import CapacityList, FlavorCapacity
 
 router = APIRouter(prefix=PREFIX)
@@ -78,13 +79,16 @@ def capacity(call: ComputeCall) -> CapacityList:
             views[flavor.flavorid]["reason"] = error.message
     payload = {"specs": [request_specs.to_json(spec) for spec in specs]}
     counted = call.services.bus.call(call.context, "scheduler", "count_capacity", payload, source="api")
-    for spec, result in zip(specs, counted["capacity"], strict=True):
+    with call.services.database.read() as conn:
+        read = reader_of(conn, call.context).read
+        reasons = [result["reason"] and read(from_form(result["reason"])) for result in counted["capacity"]]
+    for spec, result, reason in zip(specs, counted["capacity"], reasons, strict=True):
         cards = names.cards_of(spec, gpu_ids)
         view = views[spec.flavor.flavorid]
         view.update(
             {
                 "fits": result["fits"],
-                "reason": result["reason"],
+                "reason": reason,
                 "limited_by": "hosts",
                 "devices": requested_devices(spec),
                 "moving": sum(not each.keys().isdisjoint(requested_devices(spec)) for each in moving),
@@ -97,8 +101,6 @@ def capacity(call: ComputeCall) -> CapacityList:
         )
         _limit_to_quota(view, spec, headroom)
     _blame_lost_cards(call, views, specs)
-    for view in views.values():
-        view["reason"] = view["reason"] and hide_admin_commands(call.context, view["reason"])
     return {"flavors": list(views.values())}
 
 

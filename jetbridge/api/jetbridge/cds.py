@@ -17,9 +17,9 @@ from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.compute.server_images import cd_image
 from jetbridge.api.compute.server_workflows import load_for_workflow, require_unchanged
 from jetbridge.api.compute.servers import admit
-from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
+from jetbridge.api.readers import reader_of
 from jetbridge.api.results import returns
 from jetbridge.db import operations, request_specs
 from jetbridge.db.connection import Connection
@@ -99,7 +99,7 @@ def _view(call: Call, uuid: str) -> CdList:
 
 
 def _change_view(call: Call, conn: Connection, change: Operation) -> CdChange:
-    error = change.reason and redact_hosts(hidden_hosts(conn, call.context, [change.reason]), change.reason)
+    error = change.reason and reader_of(conn, call.context).read(change.reason)
     return {
         "finished": change.state not in IN_PROGRESS,
         "error": error,

@@ -20,9 +20,9 @@ from jetbridge.api.call import STREAM, Call, ComputeCall
 from jetbridge.api.compute.server_workflows import begin, load_for_workflow
 from jetbridge.api.console_proxy import CONNECT_SECONDS, UNREACHABLE
 from jetbridge.api.fields import Body
-from jetbridge.api.host_names import hidden_hosts, redact_hosts
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.policy import needs
+from jetbridge.api.readers import reader_of
 from jetbridge.api.results import returns, returns_file
 from jetbridge.db import operations, quotas, servers
 from jetbridge.db.connection import Connection, is_writer
@@ -163,7 +163,7 @@ def _view(call: Call, server: Server, operation: Operation) -> ExportResult:
     """Return the view of an export. ``busy`` is true while it blocks other actions on the server."""
     export, error = operation.fields.export, operation.reason
     with call.services.database.read() as conn:
-        hidden = hidden_hosts(conn, call.context, [error])
+        error = error and reader_of(conn, call.context).read(error)
     view: ExportView = {
         "id": operation.id,
         "server_id": server.uuid,
@@ -172,6 +172,6 @@ def _view(call: Call, server: Server, operation: Operation) -> ExportResult:
         "progress": server.progress,
         "size": export.get("size"),
         "left_out": export.get("left_out", []),
-        "error": error and redact_hosts(hidden, error),
+        "error": error,
     }
     return {"export": view}

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from jetbridge.api.admin_commands import hide_admin_commands
-from jetbridge.api.host_names import hidden_hosts, redact_hosts
+from jetbridge.api.readers import reader_of
 from jetbridge.db import guest_warnings, load, lost_devices, server_gpus
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
@@ -27,7 +26,7 @@ def guest_states(conn: Connection, context: RequestContext, servers: Sequence[Se
     """Return the fields of each server's view that describe its guest."""
     uuids, now = [each.uuid for each in servers], utcnow()
     held, reports = server_gpus.of_servers(conn, uuids), load.stored(conn, uuids)
-    stored = guest_warnings.of_servers(conn, uuids)
+    stored = _stored_warnings(conn, context, uuids)
     faults = {each.uuid: _faults(context, each, stored.get(each.uuid, ())) for each in servers}
     lost = lost_devices.of_servers(conn, [each for each in servers if held[each.uuid].lost])
     warnings = {
@@ -36,10 +35,15 @@ def guest_states(conn: Connection, context: RequestContext, servers: Sequence[Se
         + readiness.driver_warnings(each, context.project, readiness.recipe_statuses(each, context.project, now))
         for each in servers
     }
-    shown = _visible_warnings(conn, context, warnings)
     return {
         each.uuid: _state(
-            context, each, held[each.uuid].gpus, reports.get(each.uuid), faults[each.uuid], shown[each.uuid], now
+            context,
+            each,
+            held[each.uuid].gpus,
+            reports.get(each.uuid),
+            faults[each.uuid],
+            _views(warnings[each.uuid]),
+            now,
         )
         for each in servers
     }
@@ -129,13 +133,13 @@ def _lost_device(address: str, has_advice: bool) -> GuestWarning:
     return GuestWarning("device-lost", message)
 
 
-def _visible_warnings(
-    conn: Connection, context: RequestContext, warnings: Mapping[str, Sequence[GuestWarning]]
-) -> dict[str, list[GuestWarningView]]:
-    """Return the warnings by server, without the hosts and commands that the caller may not see."""
-    hosts = hidden_hosts(conn, context, (each.message for of_server in warnings.values() for each in of_server))
+def _stored_warnings(conn: Connection, context: RequestContext, uuids: list[str]) -> dict[str, list[GuestWarning]]:
+    read = reader_of(conn, context).read
+    return {
+        uuid: [warning._replace(message=read(warning.message)) for warning in of_server]
+        for uuid, of_server in guest_warnings.of_servers(conn, uuids).items()
+    }
 
-    def view(warning: GuestWarning) -> GuestWarningView:
-        return {"code": warning.code, "message": hide_admin_commands(context, redact_hosts(hosts, warning.message))}
 
-    return {uuid: [view(each) for each in of_server] for uuid, of_server in warnings.items()}
+def _views(warnings: Sequence[GuestWarning]) -> list[GuestWarningView]:
+    return [{"code": warning.code, "message": warning.message} for warning in warnings]

@@ -7,7 +7,6 @@ from collections.abc import Collection, Hashable, Sequence
 from fastapi import APIRouter
 
 from jetbridge.accelerator.profile import PROFILE
-from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.call import Call, ComputeCall
 from jetbridge.api.health import flavor_review
 from jetbridge.api.health.flavor_review import Review
@@ -94,6 +93,6 @@ def dry_run_findings(call: Call, flavor: Flavor) -> list[FindingView]:
 
 def _finding(call: Call, flavor: Flavor, hosts: Sequence[str], *, is_certain: bool) -> Finding:
     cause = f"its GPUs {'will' if is_certain else 'may'} run without NVLink, and exchange data more slowly over PCIe"
-    advice = nvlink_fit.ask_admin(min(hosts)) if call.allowed("jetbridge:servers:show:host") else nvlink_fit.ask_admin()
-    fix = hide_admin_commands(call.context, advice)
+    is_admin = call.allowed("jetbridge:servers:show:host") and call.allowed("jetbridge:devices:list")
+    fix = nvlink_fit.ask_admin(min(hosts)) if is_admin else nvlink_fit.ASK_ADMIN
     return Finding("request.no-nvlink", WARNING, f"flavor {flavor.name}", cause, fix)

@@ -8,14 +8,12 @@ from typing import cast
 from fastapi import APIRouter
 
 from jetbridge.api import server_sentences
-from jetbridge.api.admin_commands import hide_admin_commands
 from jetbridge.api.advice import advice_while_waiting, with_advice
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.extra_specs import ineffective_spec_warnings
 from jetbridge.api.compute.flavor_resources import unattached_devices
 from jetbridge.api.compute.server_turns import confinement
 from jetbridge.api.compute.server_views import timestamp
-from jetbridge.api.host_names import SHOW_HOST, visible_faults
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.guest_state import guest_states
 from jetbridge.api.jetbridge.jobs import job_view
@@ -24,6 +22,7 @@ from jetbridge.api.jetbridge.load import summaries
 from jetbridge.api.jetbridge.login_name import login_name
 from jetbridge.api.jetbridge.names import Names, NamesOf
 from jetbridge.api.policy import needs
+from jetbridge.api.readers import SHOW_HOST, reader_of, visible_faults
 from jetbridge.api.results import returns
 from jetbridge.api.services import ApiServices
 from jetbridge.db import actions, kinds, operations, queue, spans, verdicts
@@ -40,6 +39,7 @@ from jetbridge.model.server import Server, VmState
 from jetbridge.model.span import Span
 from jetbridge.model.workflow import AWAIT_COPY, COPY_STEPS, FETCH_VOLUMES
 from jetbridge.policy import engine as policy_engine
+from jetbridge.sentences.message import Reader
 from jetbridge.steps.firmware import server_firmware
 from jetbridge.views.journeys import ServerJourneys
 from jetbridge.views.servers import ServerList, ServerLocation, ServerResult, ServerView, ServerXml
@@ -180,7 +180,8 @@ def explanations(services: ServicesOf, key: str, context: ContextOf, names: Name
     """
     server = find_server(services, context, key, deleted_too=True)
     with services.database.read() as conn:
-        stored = verdicts.of_server(conn, server.uuid)
+        reader = reader_of(conn, context)
+        stored = [_verdict_view(reader, verdict) for verdict in verdicts.of_server(conn, server.uuid)]
         fault = visible_faults(conn, context, [server]).get(server.uuid)
         if fault and _is_outdated(conn, server, fault):
             fault = None
@@ -211,11 +212,11 @@ def explanations(services: ServicesOf, key: str, context: ContextOf, names: Name
         "details": fault.details if fault and policy_engine.allowed(context, SHOW_HOST) else None,
         "warnings": [*filter(None, [*waits, note]), *(f"flavor {server.flavor.name}: {text}" for text in warnings)],
         **guest,
-        "verdicts": [_verdict_view(context, each) for each in stored],
+        "verdicts": stored,
     }
 
 
-def _verdict_view(context: RequestContext, stored: StoredVerdict) -> VerdictView:
+def _verdict_view(reader: Reader, stored: StoredVerdict) -> VerdictView:
     group, reason = stored.group, stored.group.reason
     return {
         "attempt": stored.attempt,
@@ -224,14 +225,14 @@ def _verdict_view(context: RequestContext, stored: StoredVerdict) -> VerdictView
         "passed": group.passed,
         "filter": group.filter,
         "rule": reason.rule if reason else None,
-        "text": hide_admin_commands(context, reason.text) if reason else None,
+        "text": reader.read(reason.text) if reason else None,
         "request": reason.request if reason else None,
         "before": reason.before if reason else None,
         "after": reason.after if reason else None,
-        "hint": reason.hint and hide_admin_commands(context, reason.hint) if reason else None,
+        "hint": reason.hint and reader.read(reason.hint) if reason else None,
         "weigher": reason.weigher if reason else None,
         "host_count": group.host_count,
-        "hosts": list(group.hosts) if policy_engine.allowed(context, SHOW_HOST) else None,
+        "hosts": list(group.hosts) if reader.sees_hosts else None,
     }
 
 

@@ -11,7 +11,6 @@ from typing import Any, Literal
 
 from fastapi import Request
 
-from jetbridge.api.host_names import redact_hosts
 from jetbridge.api.paging import MAX_LIMIT
 from jetbridge.db import volume_lists
 from jetbridge.db.engine import Database
@@ -22,6 +21,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.local_volume import VOLUME_TYPE, VOLUME_TYPE_ID
 from jetbridge.model.volume import Attachment, AttachmentStatus, Volume, VolumeSnapshot, VolumeStatus
 from jetbridge.policy import engine as policy_engine
+from jetbridge.sentences.message import Reader
 
 ZONE = "nova"
 HOST_RULE = "volume_extension:volume_host_attribute"
@@ -64,7 +64,7 @@ def _time(moment: datetime | None) -> str | None:
 
 def _common(request: Request, item: Volume | VolumeSnapshot) -> View:
     context: RequestContext = request.state.context
-    sees_hosts = policy_engine.allowed(context, HOST_RULE)
+    reader = Reader(policy_engine.allowed(context, HOST_RULE), context.is_admin, lambda: [item.host or ""])
     return {
         "id": item.id,
         "name": item.name,
@@ -74,7 +74,7 @@ def _common(request: Request, item: Volume | VolumeSnapshot) -> View:
         "metadata": dict(item.metadata),
         "created_at": _time(item.created_at),
         "updated_at": _time(item.updated_at),
-        **({"fault": item.fault if sees_hosts else redact_hosts({item.host}, item.fault)} if item.fault else {}),
+        **({"fault": reader.read(item.fault)} if item.fault else {}),
     }
 
 

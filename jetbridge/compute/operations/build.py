@@ -28,13 +28,14 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.server import Server
 from jetbridge.model.verdict import Selection
 from jetbridge.model.workflow import BuildFailure, storing
+from jetbridge.sentences.message import own, worded
 from jetbridge.steps import turns
 from jetbridge.steps.runner import Interrupted, StepRun
 from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
 
-RAN_SINCE_BACKUP = (
+RAN_SINCE_BACKUP = own(
     "The database was restored from before the end of this build. The guest and its disks are left alone."
     " Copy its data before you delete the server."
 )
@@ -129,7 +130,8 @@ def roll_back(host: AgentHost, run: StepRun, refresh_host: RefreshHost) -> None:
                 jobs.after_stop(host, run.context, run.server)
         except JetbridgeError as error:
             # On another host, the server might run twice. Deleting it retries the removal.
-            reason = f"{details.error}. Its guest can't be stopped or removed, and keeps its resources: {error.message}"
+            template = "{failure}. Its guest can't be stopped or removed, and keeps its resources: {error}"
+            reason = worded(template, failure=details.error, error=error.message)
             run.notes |= storing(failure="aborted", error=reason)
             return
         _undo(host, run, build_claim)

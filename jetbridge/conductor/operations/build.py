@@ -20,6 +20,7 @@ from jetbridge.model.verdict import Selection
 from jetbridge.model.workflow import FAIL, FOLLOW, SELECT_HOST, Update, is_deleting, storing
 from jetbridge.model.workflow.common import FIND_HOST
 from jetbridge.placement.client import PlacementClient
+from jetbridge.sentences.message import joined, own, worded
 from jetbridge.steps import waiting, workflows
 from jetbridge.steps.runner import StepRun
 
@@ -127,9 +128,8 @@ class BuildSteps:
 
     def abandon(self, run: StepRun) -> None:
         """Fail the server now. Its guest may be running, so nothing is freed until the host returns."""
-        error = (
-            f"{run.details.error} The host rolls the build back when it returns. Delete the server and create it again."
-        )
+        advice = own("The host rolls the build back when it returns. Delete the server and create it again.")
+        error = joined(" ", [run.details.error or "", advice])
 
         def write(conn: Connection) -> None:
             server, operation = run.check(conn)
@@ -193,5 +193,6 @@ def _assign(conn: Connection, run: StepRun, server: Server, selection: dict[str,
 def _combined_error(failure: str, error: JetbridgeError) -> JetbridgeError:
     """Combine a host's failure with the scheduler's refusal. The failure comes first, because a fault is truncated."""
     if not isinstance(error, NoValidHost):
-        return JetbridgeError(f"{error.message} Last failure: {failure}")
-    return NoValidHost(reason=f"Last failure: {failure}. Then: {error.facts.get('reason', error.message)}")
+        return JetbridgeError(worded("{error} Last failure: {failure}", error=error.message, failure=failure))
+    refusal = error.facts.get("reason", error.message)
+    return NoValidHost(reason=worded("Last failure: {failure}. Then: {refusal}", failure=failure, refusal=refusal))

@@ -25,6 +25,7 @@ from jetbridge.model.workflow import (
     surplus,
 )
 from jetbridge.placement.client import PlacementClient
+from jetbridge.sentences.message import joined, own
 from jetbridge.steps import waiting
 from jetbridge.steps.runner import StepRun
 
@@ -66,7 +67,7 @@ class MoveSteps:
             is_confined = run.workflow.needs.quota is Quota.SECOND_HOST_OR_STAY and details.spec["force_hosts"]
             if not isinstance(error, NoValidHost) or not is_confined:
                 raise
-            raise NoValidHost(f"{CONFINED_BY_QUOTA} {error.message}") from error
+            raise NoValidHost(joined(" ", [own(CONFINED_BY_QUOTA), error.message])) from error
         run.commit(
             lambda conn: waiting.scheduled(conn, run),
             selection=chosen["selection"],

@@ -45,6 +45,7 @@ from jetbridge.model.workflow import (
 from jetbridge.model.workflow.released import MOVE_RELEASED
 from jetbridge.placement.client import PlacementClient
 from jetbridge.placement.host_tree import server_resources
+from jetbridge.sentences.message import own
 from jetbridge.steps import turns, waiting
 from jetbridge.steps.runner import Runner, StepRun
 
@@ -109,11 +110,11 @@ class MoveAndStartSteps:
         """Select the devices on the server's new host, or wait for them. Runs again when the host refuses the claim."""
         details, uuid, host = run.details, run.server.uuid, run.target.host
         if host in details.failed_hosts or details.attempts >= MAX_LOST_CLAIMS:
-            raise NoValidHost(reason="The new host refused the claim")
+            raise NoValidHost(reason=own("The new host refused the claim"))
         with run.database.read() as conn:
             spec = turns.start_spec(conn, run.server, self.settings, without_gpus=details.without_gpus, stay=True)
             if not turns.takes_servers(conn, host, self.settings.service_down_time):
-                raise NoValidHost(_TARGET_LEFT)
+                raise NoValidHost(own(_TARGET_LEFT))
         run.commit(lambda conn: consumers.record(conn, details.uuid))
         client = self.placement.by(SOURCE, run.context, uuid)
         client.delete_allocations(details.uuid)

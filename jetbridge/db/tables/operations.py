@@ -49,6 +49,7 @@ instance_actions = Table(
     *timestamps(),
     Column("failure", short_text(64)),  # the code of its sentence, if it has failed
     Column("by_admin", Boolean),  # None for an action that starts no workflow, or is of an earlier release
+    Column("form", long_text()),  # JSON: the fields of the message, from which the API words it for each reader
     Index("ix_instance_actions_ended", "action", "finish_time"),
     # Actions stay for as long as their server, so no query may read all of a server's.
     Index("ix_instance_actions_newest", "instance_uuid", "id"),
@@ -79,6 +80,8 @@ instance_faults = Table(
     Column("details", long_text()),
     Column("host", short_text(255)),
     *timestamps(),
+    Column("failure", short_text(64)),  # the code of its sentence
+    Column("form", long_text()),  # JSON: the fields of the message, from which the API words it for each reader
 )
 
 # The results of the scheduler's filters. Hosts with the same result share a row.

@@ -10,6 +10,7 @@ from jetbridge.model.volume_copy import VolumeRoom
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.subset import Refusals, SubsetFilter
 from jetbridge.scheduler.fleet import Fleet
+from jetbridge.sentences.message import worded
 
 
 class _GroupFilter(SubsetFilter):
@@ -68,7 +69,8 @@ class VolumeHostFilter(SubsetFilter):
         moving = [each for each in constraints.volumes if each.host not in (None, state.host)]
         room = constraints.volume_rooms.get(state.host, VolumeRoom())
         if obstacle := next((each.obstacle for each in moving if each.obstacle), None):
-            return Reason("volume.host", f"the server's {obstacle}", hint="only the volume's own host can be used")
+            why = worded("the server's {obstacle}", obstacle=obstacle)
+            return Reason("volume.host", why, hint="only the volume's own host can be used")
         if not room.is_usable:
             return Reason("volume.folder", "the host cannot use its volume folder", hint="`jetbridge audit` says why")
         free = room.free_gb

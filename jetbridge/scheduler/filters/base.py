@@ -10,6 +10,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.reasons import Reason
+from jetbridge.sentences.message import joined, own
 
 MAX_TEXTS = 3
 """The maximum number of one host's reasons that are merged into one message."""
@@ -54,4 +55,6 @@ def merged(reasons: Sequence[Reason]) -> Reason:
     first, *rest = reasons
     texts = list(dict.fromkeys(reason.text for reason in reasons))[:MAX_TEXTS]
     hints = list(dict.fromkeys(reason.hint for reason in reasons if reason.hint))[:MAX_TEXTS]
-    return replace(first, text="; ".join(texts), hint="; ".join(hints) or None) if rest else first
+    if not rest:
+        return first
+    return replace(first, text=joined("; ", map(own, texts)), hint=joined("; ", map(own, hints)) or None)

@@ -17,10 +17,12 @@ from jetbridge.pci.request import PciRequest
 from jetbridge.reasons import OTHER_DEVICES, Reason, some
 from jetbridge.scheduler.devices import amounts_of, cards_of, device_groups
 from jetbridge.scheduler.filters.base import merged
-from jetbridge.scheduler.placement_reasons import MAX_CARDS_SHOWN, CardUsage, describe_cards
+from jetbridge.scheduler.placement_reasons import MAX_CARDS_SHOWN, CardUsage, with_cards
+from jetbridge.sentences.message import for_admins, joined, own
 
 TOO_FEW_DEVICES = "device.count"
 
+_AFTER_DISCOVERY = "they are offered again when a discovery succeeds"
 _LIST_SERVERS_HINT = "to see which servers have them, run `jetbridge servers`"
 _ONE_GROUP_PER_CARD_HINT = "one card serves a whole group of a device profile or flavor, so use one group for each card"
 
@@ -40,7 +42,7 @@ class PciPassthroughFilter:
             return Reason(
                 "pci.unknown",
                 "the host's devices are unknown: its last discovery failed",
-                hint="jetbridge hosts shows why; they are offered again when a discovery succeeds",
+                hint=joined("; ", [for_admins("jetbridge hosts shows why", ""), own(_AFTER_DISCOVERY)]),
             )
         refused = refusal(state.pools or (), spec.pci_requests)
         if refused is None:
@@ -109,4 +111,4 @@ def _shortage_reason(cards: Sequence[DeviceInventory], name: str, amount: int, f
         CardUsage(card.name, {name: (card.free, card.total)} if index < MAX_CARDS_SHOWN else {}, withheld=card.withheld)
         for index, card in enumerate(notable)
     ]
-    return Reason(TOO_FEW_DEVICES, text + describe_cards(usage), request=name, before=total, after=free, hint=hint)
+    return Reason(TOO_FEW_DEVICES, with_cards(text, usage), request=name, before=total, after=free, hint=hint)

@@ -12,6 +12,7 @@ from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.model.share import usable
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.base import merged
+from jetbridge.sentences.message import for_admins, worded
 
 
 class PlacementFilter:
@@ -84,14 +85,16 @@ class ComputeFilter(AvailabilityZoneFilter):
         if not state.enabled:
             return Reason(
                 "service.disabled",
-                f"disabled: {state.disabled_reason}" if state.disabled_reason else "disabled",
-                hint="openstack compute service set --enable HOST nova-compute",
+                worded("disabled: {reason}", reason=state.disabled_reason) if state.disabled_reason else "disabled",
+                hint=for_admins("openstack compute service set --enable HOST nova-compute"),
             )
         if not state.alive:
             return Reason(
                 "service.down",
                 "the compute service is down",
-                hint="start its agent and look at its log; openstack compute service set --up HOST nova-compute when it was forced down; "
-                "openstack compute service delete ID when the host is gone for good",
+                hint=for_admins(
+                    "start its agent and look at its log; openstack compute service set --up HOST nova-compute when it was forced down; "
+                    "openstack compute service delete ID when the host is gone for good"
+                ),
             )
         return None

@@ -33,6 +33,7 @@ from jetbridge.scheduler.queue.reader import StateReader
 from jetbridge.scheduler.queue.shapes import shape_key
 from jetbridge.scheduler.queue.view import QueueView
 from jetbridge.scheduler.select import PROMISED, Outcome
+from jetbridge.sentences.message import own
 
 MAX_ATTEMPTS = 10
 """Each failed attempt means that another request was admitted to the chosen host first."""
@@ -102,7 +103,7 @@ class Admissions:
             ):
                 return outcome
             undo(request)
-        raise NoValidHost(reason=f"On each chosen host, {ADMITTED.text}. Try again.")
+        raise NoValidHost(reason=own(f"On each chosen host, {ADMITTED.text}. Try again."))
 
     def enqueue(self, request: Request) -> bool:
         """Put a refused request into the queue if it may wait. Of several servers, only the first one joins.

@@ -34,6 +34,7 @@ from jetbridge.scheduler.queue import wanted_notices
 from jetbridge.scheduler.queue.admission import HAND_OVER_MARGIN
 from jetbridge.scheduler.queue.reader import StateReader, is_overdue
 from jetbridge.scheduler.queue.view import QueueView
+from jetbridge.sentences.message import own
 from jetbridge.steps import evictions, waiting, workflows
 
 logger = logging.getLogger(__name__)
@@ -163,7 +164,7 @@ def _end_if_overdue(conn: Connection, entry: Entry, now: datetime) -> Operation 
         return None
     since, until = entry.since or now, entry.expires_at or now
     waited = format_duration(round((until - since).total_seconds()))
-    error = WaitEnded(reason=f"none became available within {waited}. Try again later.")
+    error = WaitEnded(reason=own(f"none became available within {waited}. Try again later."))
     return waiting.give_up(conn, entry.instance_uuid, entry.operation_id, error)
 
 

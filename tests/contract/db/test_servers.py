@@ -283,7 +283,7 @@ def test_the_newest_fault_is_returned_and_a_long_one_keeps_its_full_text(databas
     def fill(conn: Any) -> None:
         faults.add(conn, "s1", 500, "first", host="gpu001", now=NOW)
         faults.add(conn, "s1", 500, text, now=NOW)
-        faults.add(conn, "s2", 409, "other", details="trace", now=NOW)
+        faults.add(conn, "s2", 409, "other", now=NOW)
 
     database.write(fill)
     with database.read() as conn:
@@ -292,7 +292,7 @@ def test_the_newest_fault_is_returned_and_a_long_one_keeps_its_full_text(databas
     assert len(newest["s1"].message) == 255
     assert newest["s1"].message.startswith("No valid host")
     assert newest["s1"].details == text
-    assert (newest["s2"].message, newest["s2"].details, newest["s2"].code) == ("other", "trace", 409)
+    assert (newest["s2"].message, newest["s2"].details, newest["s2"].code) == ("other", None, 409)
 
 
 def test_each_servers_newest_action_of_some_names_is_returned(database: Database) -> None:

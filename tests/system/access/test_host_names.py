@@ -2,7 +2,6 @@
 
 import pytest
 
-from jetbridge.api.host_names import redact_hosts
 from tests.system.cloud import fleet, gpu, host, running
 from tests.unit.api.app import PasswordFile
 
@@ -60,7 +59,3 @@ def test_an_error_from_the_agent(cloud):
     text = cloud.client.post(f"/servers/{server}/os-interface", json=body).text
     assert "on host (hidden): fixed IP 203.0.113.9" in text
     assert "on host secret-2: fixed IP 203.0.113.9" in cloud.log()
-
-
-def test_only_whole_names_are_hidden():
-    assert redact_hosts({"h1"}, "compute:h1, h10, eth1 and h1.") == "compute:(hidden), h10, eth1 and (hidden)."

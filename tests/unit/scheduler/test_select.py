@@ -22,6 +22,7 @@ from jetbridge.pci.existing import Existing
 from jetbridge.pci.fit import Choice, fit
 from jetbridge.pci.pool import Group, Level
 from jetbridge.placement.groups import pci_groups
+from jetbridge.reasons import Reason
 from jetbridge.scheduler.cache import FilterPass
 from jetbridge.scheduler.consume import consumed, pools_after
 from jetbridge.scheduler.explain import Explainer, refusal_message
@@ -37,6 +38,7 @@ from jetbridge.scheduler.select import (
     select_destinations,
 )
 from jetbridge.scheduler.weighers import Weigher, WeigherOptions, scores
+from jetbridge.sentences.message import Reader
 from tests.unit.numa.build import guest, host, host_cell
 from tests.unit.scheduler.build import CONTEXT, FLAVOR, Cloud, gpus, pool, request, spec, state
 
@@ -113,6 +115,21 @@ def test_earlier_servers_of_a_failed_request_record_why_they_are_not_built(cloud
     (first,) = outcome.verdicts[asked[0].instance_uuid]
     assert first.reason is not None
     assert first.reason.text.endswith("; not built, since server 2 of the request found none")
+
+
+def test_a_plug_ins_words_are_searched_for_hosts(cloud: Cloud) -> None:
+    class RackFilter:
+        name = "RackFilter"
+
+        def check(self, state: HostState, spec: RequestSpec) -> Reason:
+            return Reason("rack", f"{state.host} is in the wrong rack", hint=f"move {state.host}")
+
+    asked = [spec()]
+    outcome = choose([state("host", 1)], asked, filters=(RackFilter(),))
+    _, message = Explainer(cloud.database, lambda: Fleet(()), {"RackFilter"}).explain(outcome, asked)
+    assert Reader(False, False, lambda: ["host"]).read(message) == (
+        "1 host considered: 1 refused by RackFilter ((hidden) is in the wrong rack). Hint: move (hidden)"
+    )
 
 
 def test_the_per_host_maximum_is_omitted_when_earlier_servers_are_counted() -> None:

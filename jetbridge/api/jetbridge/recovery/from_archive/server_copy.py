@@ -25,6 +25,7 @@ from jetbridge.api.jetbridge.recovery.from_archive.host_upload import (
 from jetbridge.api.jetbridge.recovery.from_archive.import_plan import ImportPlan
 from jetbridge.api.jetbridge.recovery.from_archive.server_draft import Draft
 from jetbridge.api.jetbridge.recovery.from_archive.upload import Upload
+from jetbridge.api.readers import reader_of
 from jetbridge.db import operations, servers
 from jetbridge.db.connection import Connection
 from jetbridge.db.restores import forget_block_device
@@ -116,7 +117,10 @@ class Copy:
             return error.message
         while (operation := last()).state in IN_PROGRESS:
             time.sleep(_POLL_SECONDS)
-        return operation.reason if operation.state == "failed" else None
+        if operation.state != "failed" or operation.reason is None:
+            return None
+        with call.services.database.read() as conn:
+            return reader_of(conn, call.context).read(operation.reason)
 
     def _create_volumes(self, undo: ExitStack) -> dict[str, archive.Member]:
         """Return the archive's volumes by their new IDs."""

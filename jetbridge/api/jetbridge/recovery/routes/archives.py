@@ -18,9 +18,8 @@ from fastapi import APIRouter, Request
 from fastapi.responses import StreamingResponse
 from starlette.concurrency import run_in_threadpool
 
-from jetbridge.api.agents import SOURCE
+from jetbridge.api.agents import call_host
 from jetbridge.api.call import STREAM, Call, ComputeCall
-from jetbridge.api.host_names import redact_host_in_errors
 from jetbridge.api.jetbridge.access import PREFIX, find_server
 from jetbridge.api.jetbridge.exports import EXPORT, TAR, Download, attached_volumes, connect
 from jetbridge.api.jetbridge.recovery.rules import save_checks
@@ -143,9 +142,7 @@ class _HostArchive:
             yield from iter(partial(host.recv, archive.CHUNK), b"")
 
     def _ask(self, method: str, payload: Payload) -> Payload:
-        call = self._call
-        with redact_host_in_errors(call.context, self._host):
-            return call.services.bus.call(call.context, "compute", method, payload, source=SOURCE, server=self._host)
+        return call_host(self._call.services, self._call.context, self._host, method, payload)
 
 
 def _pauses() -> Iterator[float]:
