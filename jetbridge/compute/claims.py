@@ -179,7 +179,7 @@ def forget(conn: Connection, claim: Claim) -> bool:
 
 
 def remove_guest(host: AgentHost, context: RequestContext | None, claim: Claim) -> None:
-    """Remove the domain and files of a released claim. A domain that belongs to another claim stays."""
+    """Remove the domain and files of a discarded claim. A domain that belongs to another claim stays."""
     server = claim.server
     in_use = any(other.live for other in store.local_claims(host, server.uuid))
     if not in_use and known_guests(host, [server.uuid]):
@@ -203,7 +203,7 @@ def remove_guest(host: AgentHost, context: RequestContext | None, claim: Claim) 
 
 
 def drop(host: AgentHost, context: RequestContext, claim: Claim) -> None:
-    """Remove a released claim with its guest and its devices."""
+    """Remove a discarded claim with its guest and its devices."""
     if claim.keep_disk and not host.connection.folders.exists(claim.server.folder):
         claim = replace(claim, keep_disk=False)
     remove_guest(host, context, claim)

@@ -54,7 +54,7 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> HostView | None:
             return None
         kept_disks.tidy(host)
         view = store.view(host)
-        if released := _remove_released_guests(host, view):
+        if discarded := _remove_discarded_guests(host, view):
             view = store.view(host)
         for repair in (
             _remove_orphaned_domains,
@@ -84,7 +84,7 @@ def reconcile(host: AgentHost, *, starting: bool = False) -> HostView | None:
             _reconcile_devices(host, view, starting=starting)
         return None
     _reconcile_devices(host, view, starting=starting)
-    for claim in released:
+    for claim in discarded:
         host.database.write(partial(claims.forget, claim=claim))
     return view
 
@@ -105,8 +105,8 @@ def _is_idle(host: AgentHost, node: ComputeNode) -> bool:
     return not host.connection.domains()
 
 
-def _remove_released_guests(host: AgentHost, view: HostView) -> list[Claim]:
-    """Remove the guests of released claims. The drivers then free the devices, as orphans."""
+def _remove_discarded_guests(host: AgentHost, view: HostView) -> list[Claim]:
+    """Remove the guests of discarded claims. The drivers then free the devices, as orphans."""
     removed = []
     for claim in view.claims:
         if claim.live or claim.server.uuid in view.busy or claim.role is Role.RETAINED:

@@ -61,7 +61,7 @@ def _base_image_users(conn: Connection, image_id: str) -> Iterator[ImageUser]:
     for row in conn.execute(with_specs.where(_i.image_ref == image_id)):
         if not (row.spec and (decoded(row.spec).get("cds") or {}).get("installer")):
             yield _user(row, Use.BASE)
-    claim_has_disk = sa.or_(_c.role != Role.RELEASED.value, _c.keep_disk)
+    claim_has_disk = sa.or_(_c.role != Role.DISCARDED.value, _c.keep_disk)
     for query, spec in (
         (_EXISTING_SERVERS.join(request_specs, _s.instance_uuid == _i.uuid), _s.spec),
         (_EXISTING_SERVERS.join(claims, _c.instance_uuid == _i.uuid).where(claim_has_disk), _c.request_spec),

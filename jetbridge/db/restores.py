@@ -31,17 +31,17 @@ def forget_claim(conn: Connection, claim: Claim) -> None:
 
 
 def free_released_devices(conn: Connection) -> None:
-    """Free the devices of released claims, which a newer guest may have by now. The host withholds those in use.
+    """Free the devices of discarded claims, which a newer guest may have by now. The host withholds those in use.
 
     The claims stay, because their hosts may still have to remove the old guests. Those that keep a deleted server's
     disk go: it may have been undeleted since.
     """
-    query = sa.select(_c.compute_node_id).where(_c.role == Role.RELEASED.value).distinct()
+    query = sa.select(_c.compute_node_id).where(_c.role == Role.DISCARDED.value).distinct()
     for node_id in sorted(conn.execute(query).scalars()):
         for claim in claims.of_node(conn, node_id):
-            if claim.role is Role.RELEASED and claim.kept_until is not None:
+            if claim.role is Role.DISCARDED and claim.kept_until is not None:
                 forget_claim(conn, claim)
-            elif claim.role is Role.RELEASED:
+            elif claim.role is Role.DISCARDED:
                 _free_devices(conn, claim)
 
 

@@ -443,7 +443,7 @@ _RELEASE_CLAIMS = (
     claims.update()
     .where(claims.c.instance_uuid == sa.bindparam("of"))
     .where(sa.or_(claims.c.role != Role.RETAINED.value, claims.c.kept_until.is_(None)))
-    .values(role=Role.RELEASED.value, keep_disk=claims.c.kept_until.is_not(None))
+    .values(role=Role.DISCARDED.value, keep_disk=claims.c.kept_until.is_not(None))
 )
 _SOFT_DELETE = (
     instances.update()

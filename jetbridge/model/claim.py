@@ -16,7 +16,7 @@ class Role(enum.StrEnum):
     CURRENT = "current"  # the server runs on it
     INCOMING = "incoming"  # the destination of a move
     OUTGOING = "outgoing"  # the source of a move, kept for a revert
-    RELEASED = "released"  # the host must remove the guest and free the devices
+    DISCARDED = "released"  # the host must remove the guest and free the devices
     RETAINED = "retained"  # only the disk remains: until the server is deleted, or for an undelete
 
 
@@ -29,7 +29,7 @@ class Claim:
     """A row of ``claims``.
 
     ``server`` has this claim's flavor and guest folder, which differ from the server's own during a move.
-    ``topology`` is the NUMA topology as fitted to the host. ``keep_disk`` retains the disk when the claim is released.
+    ``topology`` is the NUMA topology as fitted to the host. ``keep_disk`` retains the disk when the claim is discarded.
     ``kept_until`` is set by a delete that can be taken back. Only ``db/kept_disks.py`` stores it.
     """
 

@@ -133,7 +133,7 @@ def _forget_server_work(conn: Connection, server: Server, workflow: Workflow, de
     for claim in claims.of_server(conn, server):
         if claim.role is Role.CURRENT:
             restores.allocate_devices(conn, claim)
-        elif claim.uuid in (details.source, details.target) and claim.role is not Role.RELEASED:
+        elif claim.uuid in (details.source, details.target) and claim.role is not Role.DISCARDED:
             restores.forget_claim(conn, claim)
     if workflow.image in (ImageRole.SHELVED_DISK, ImageRole.SNAPSHOT) and details.image_id:
         restores.forget_unwritten_image(conn, details.image_id)

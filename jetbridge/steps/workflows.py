@@ -50,7 +50,7 @@ from jetbridge.steps import durations, jobs, notice_events
 logger = logging.getLogger(__name__)
 
 DELETED = own("The server was deleted.")
-_HOST_SITES = (Site.SOURCE, Site.TARGET, Site.RELEASED, Site.DISK)
+_HOST_SITES = (Site.SOURCE, Site.TARGET, Site.DISCARDED, Site.DISK)
 
 
 def begin(

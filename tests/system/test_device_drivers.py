@@ -75,7 +75,7 @@ class TestALiveClaim:
 
     def test_releasing_another_claim_of_the_server_leaves_this_one_alone(self, driver, claim):
         before = driver.guest_devices(CONTEXT, claim), orphans(driver)
-        release(driver, replace(claim, uuid="another", role=Role.RELEASED))
+        release(driver, replace(claim, uuid="another", role=Role.DISCARDED))
         assert (driver.guest_devices(CONTEXT, claim), orphans(driver)) == before
 
     def test_reconciling_from_a_stale_view_frees_nothing(self, driver, claim):

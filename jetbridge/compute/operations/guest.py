@@ -172,11 +172,11 @@ def keep_undefined(host: AgentHost, run: StepRun, claim: Claim, error: Jetbridge
 
 
 def clean(host: AgentHost, run: StepRun) -> None:
-    """Remove the server's released claims on this host, with their guests and files, and the spare copies of volumes."""
+    """Remove the server's discarded claims on this host, with their guests and files, and the spare copies of volumes."""
     if run.subject is None or run.server.volumes:
         volume_copies.tidy(host, ending=run.operation.id)
     for claim in run.claims.values():
-        if claim.role is Role.RELEASED and claim.host == host.name:
+        if claim.role is Role.DISCARDED and claim.host == host.name:
             # Keep a new folder that a guest has used. That happens only after a restore from a mid-operation backup.
             is_new_folder = claim.uuid == run.details.target and not run.details.swapped and not claim.server.deleted
             has_been_used = is_new_folder and host.connection.folders.was_in_service(claim.server.folder)

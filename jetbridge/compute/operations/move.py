@@ -36,7 +36,7 @@ def reserve(host: AgentHost, run: StepRun) -> None:
     server = replace(run.server, flavor=spec.full_flavor, folder_name=guest.new_folder(run.server, uuid))
     wanted = Claim(uuid, server, Role.INCOMING, host.name, selection.compute_node_id, spec)
     try:
-        guest.clean(host, run)  # an earlier move may have left a released claim on this host
+        guest.clean(host, run)  # an earlier move may have left a discarded claim on this host
         if run.server.host != host.name and host.connection.domain_by_uuid(server.uuid) is not None:
             if not known_guests(host, [server.uuid]):
                 raise Conflict(

@@ -121,7 +121,7 @@ class MoveSteps:
             run.database.write(lambda conn: compute_nodes.mark_changed(conn, source.compute_node_id))
 
     def release(self, run: StepRun) -> None:
-        """Mark the workflow's spare claim, the one that the server does not run on, as released."""
+        """Mark the workflow's spare claim, the one that the server does not run on, as discarded."""
         details = run.details
         spare = [
             run.claims[uuid]
@@ -139,7 +139,7 @@ class MoveSteps:
 
         def write(conn: Connection) -> None:
             compute_nodes.lock(conn, claim.compute_node_id)
-            claims.save(conn, replace(claim, role=Role.RELEASED, keep_disk=keep_disk))
+            claims.save(conn, replace(claim, role=Role.DISCARDED, keep_disk=keep_disk))
 
         run.commit(write, released_host=claim.host)
 

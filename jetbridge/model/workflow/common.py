@@ -87,7 +87,7 @@ def end_attempt_step(then: str | None = None) -> WorkflowStep:
 
 CLEANUP = {
     RELEASE: Step(CONDUCTOR, "clean", always=True),
-    "clean": Step(Site.RELEASED, SETTLE, on_error=SETTLE, if_down=SETTLE, always=True, optional=True),
+    "clean": Step(Site.DISCARDED, SETTLE, on_error=SETTLE, if_down=SETTLE, always=True, optional=True),
     SETTLE: settle_volumes_step("finish"),
     "finish": Step(CONDUCTOR, always=True),
 }

@@ -26,7 +26,7 @@ class Site(enum.Enum):
     CONDUCTOR = enum.auto()
     SOURCE = enum.auto()  # the server's host when the operation began
     TARGET = enum.auto()
-    RELEASED = enum.auto()  # the host of the claim that was released
+    DISCARDED = enum.auto()  # the host of the claim that was discarded
     DISK = enum.auto()  # the host of the folder that is being recovered
     USER = enum.auto()  # nothing runs until the user decides
     LEADER = enum.auto()  # nothing runs until the first build of the same request has been scheduled
@@ -146,7 +146,7 @@ class Details:
         return {
             Site.SOURCE: self.source_host,
             Site.TARGET: self.target_host,
-            Site.RELEASED: self.released_host,
+            Site.DISCARDED: self.released_host,
             Site.DISK: self.disk_host,
         }.get(site)
 
