@@ -7,15 +7,13 @@ import pytest
 from playwright.sync_api import expect
 
 from lab.recipe_packages import image_with_packages
-from tests.console.browser import chromium
 from tests.console.conftest import PASSWORD
-from tests.console.steps import accept_invitation, act, button, commands, launch, link, more_options
+from tests.console.steps import act, button, commands, launch, link, more_options
 from tests.guest.installed import until
+from tests.guest.member_browser import BOOT_MS, browser, open_launch_form, pasted  # noqa: F401
 from tests.guest.members import Laptop, set_up
 
 pytestmark = [pytest.mark.timeout(5400), pytest.mark.in_order]
-
-BOOT_MS = 1_200_000
 
 
 @pytest.fixture(scope="module")
@@ -24,30 +22,7 @@ def machine(host):
 
 
 @pytest.fixture(scope="module")
-def browser(host, machine):
-    """Chromium in the laptops' network."""
-    program = host.folder / "chromium"
-    program.write_text(f'#!/bin/sh\nexec nsenter --net={host.path("/run/netns/laptop")} chromium "$@"\n')
-    program.chmod(0o700)
-    with chromium(program) as started:
-        yield started
-
-
-def open_launch_form(browser, laptop):
-    page = browser.new_page(ignore_https_errors=True)  # a member accepts the warning about the private authority
-    page.set_default_timeout(300_000)
-    page.on("download", lambda file: file.save_as(laptop.home / "Downloads" / file.suggested_filename))
-    accept_invitation(page, laptop.invitation)
-    link(page, "Launch server").first.click()
-    return page
-
-
-def pasted(page, text):
-    return commands(page).filter(has_text=text).first.text_content()
-
-
-@pytest.fixture(scope="module")
-def members(machine, browser):
+def members(machine, browser):  # noqa: F811
     """Ann's server holds the dedicated CPU, and Bo has asked for it."""
     ann, bo = Laptop(machine, "ann", "vision"), Laptop(machine, "bo", "speech")
     first = open_launch_form(browser, ann)
