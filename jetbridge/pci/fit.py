@@ -101,9 +101,8 @@ class DeviceFit:
         try:
             valid = self.search.find(cells)
         except GaveUp:
-            if preferred := _choice_or_none(self._preferred(cells)):
-                return preferred
-            raise
+            if (valid := self._valid_in_order(cells)) is None:
+                raise
         if valid is None:
             return None
         self.search.renew_steps()
@@ -118,6 +117,11 @@ class DeviceFit:
         except GaveUp:
             result = self.fit(cells)
         return result if isinstance(result, Refusal) else None
+
+    def _valid_in_order(self, cells: AffinityCells | None) -> Choice | None:
+        """Serve the requests once in their own order. Return the devices as the search does, if they are valid."""
+        result = serve_in_order(self._pools, self._merged, cells, self._providers)
+        return result if isinstance(result, Choice) and isinstance(completed(result, self._pools), Choice) else None
 
     def _any_in_order(self, cells: AffinityCells | None) -> Choice | Refusal:
         """Serve the requests as quickly as possible, to see which rule stops them."""

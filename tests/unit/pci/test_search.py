@@ -162,6 +162,18 @@ def test_a_search_that_gives_up_says_so_in_the_filters_and_in_the_claim() -> Non
     assert (reason.rule, "gave up after 200 steps" in reason.text) == ("pci.search", True)
 
 
+def test_the_order_of_the_flavor_still_fits_after_the_search_has_given_up() -> None:
+    """Node 0 uses up the steps. On node 1, the search would need some to get past the tagged pairs."""
+    hard = [replace(each, numa_node=0) for each in in_pairs(cards(*range(1, 25)))]
+    plain = [replace(each, numa_node=1, address=f"0001{each.address[4:]}") for each in cards(*[1] * 11)]
+    tagged = in_pairs([pool(f"15b3:101d type-PF 0002:{bus}:00.0 node=1 trusted=true") for bus in range(10, 22)])
+    plain.append(pool("15b3:101e type-VF 0001:99:00.0 node=1 count=24"))
+    wanted = requests({"count": 24, "want": VF}, {"count": 11, "want": PF})
+    two_nodes = host(host_cell(0, shared=1), host_cell(1, shared=1))
+    fitted = fit_server(two_nodes, guest(shared=1), [*hard, *plain, *tagged], wanted)
+    assert {take.pool.address[:4] for take in fitted.choice.taken} == {"0001"}
+
+
 def test_a_partition_is_not_given_if_the_group_of_its_switch_is_not_viable() -> None:
     gpu, switch, neighbour = (f"0000:{bus}:00.0" for bus in (17, 18, 19))
     pools = [
