@@ -105,7 +105,7 @@ class Search:
             kind = shape, tuple((self._sizes[number], *users[number]) for number in unit)
             is_unique = len(places) > 1 or self._boards[-1].banned  # partitions tie units together
             for node in places:
-                units_by_node[node][unit if is_unique else kind] += 1
+                units_by_node[node][node if is_unique else kind] += 1
         return [frozenset(units_by_node[node].items()) for node in nodes]
 
     def _rules_with(self, switches: tuple[str, ...]) -> _Rules:

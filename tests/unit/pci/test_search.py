@@ -208,3 +208,8 @@ def test_nodes_differ_in_their_chosen_providers_and_their_groups() -> None:
     assert fingerprints(pools, {"count": 2, "want": T4}, providers=chosen) == [0, 1, 2, 2]
     assert fingerprints(in_pairs(pools), {"want": T4}) == [0, 0, 2, 2]
     assert fingerprints([*in_pairs(pools[:2]), *pools[2:]], {"want": T4}) == [0, 1, 2, 2]
+
+
+def test_nodes_that_share_an_iommu_group_are_not_interchangeable() -> None:
+    pair = in_pairs([pool("10de:1eb8 type-PCI 0000:17:00.0 node=0"), pool("10de:26b9 type-PCI 0000:18:00.0 node=1")])
+    assert fingerprints(pair, {"want": T4}, {"want": L40}) == [0, 1, 2, 2]
