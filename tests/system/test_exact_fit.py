@@ -7,7 +7,7 @@ from tests.system.cloud import T4_ALIAS, fleet, gpu, host, running
 from tests.system.queues import WAIT
 from tests.system.reservations import ReservationClient, in_hours, reservation_settings
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 
 def card(bus, group, product, sound):
