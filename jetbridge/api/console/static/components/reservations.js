@@ -4,7 +4,7 @@ import { ApiError, CONSOLE, can, get, OURS, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { duration, localValue, zoneName } from "../lib/format.js";
 import { flavorSummary } from "./flavors.js";
-import { changeButton, field, number, select } from "./forms.js";
+import { changeButton, editButton, field, number, select } from "./forms.js";
 import { jobWarning } from "./job-warning.js";
 import { ownerWarnings } from "./owners.js";
 import { hint, notice } from "./ui.js";
@@ -31,24 +31,26 @@ async function withWarnings({ id, user, is_mine }, effect) {
   return { ...reservation, warnings };
 }
 
-/** @param {Booked} booked @param {string} end */
-export function endButton(booked, end) {
+/** @param {Booked} booked */
+export function endButton(booked) {
   const input = h("input", { name: "end", type: "datetime-local", required: true });
-  async function fields() {
-    const { warnings } = await withWarnings(booked, "It is interrupted if it still runs at the new end.");
+  const load = () => withWarnings(booked, "It is interrupted if it still runs at the new end.");
+  /** @param {Awaited<ReturnType<typeof load>>} present */
+  function fields({ warnings, end }) {
     input.value = localValue(new Date(end));
     return [warnings, field("End", input, `${yourTime()}. The reservation's servers run until then.`)];
   }
-  async function submit() {
+  /** @param {Record<string, string>} changed @param {{end: string}} present */
+  async function save(changed, { end }) {
     try {
-      await send("PATCH", url(RESERVATIONS, booked.id), { reservation: { end: new Date(input.value).toISOString() } });
+      await send("PATCH", url(RESERVATIONS, booked.id), { reservation: { end: new Date(changed.end).toISOString() } });
     } catch (error) {
       if (!(error instanceof ApiError && Date.parse(error.details.latest) > Date.parse(end))) throw error;
       input.value = localValue(new Date(error.details.latest));
       throw new Error("The GPUs are promised to others by then. The End field now holds the latest possible time.");
     }
   }
-  return can("jetbridge:reservations:update") && changeButton("Change end", booked.name ?? "", fields, submit, "Save");
+  return can("jetbridge:reservations:update") && editButton("Change end", booked.name ?? "", load, fields, save);
 }
 
 /** @param {Booked} booked */

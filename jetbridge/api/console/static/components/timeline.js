@@ -112,11 +112,11 @@ function section(model, axis) {
     return row(label, bar("expected", each, axis), words.requestText(each, axis.now), each, axis);
   });
   const reservationRows = reservations.map((each) => {
-    const { party, end } = each;
+    const { party } = each;
     const booked = party?.id ? { ...party, id: party.id } : undefined;
     const label = [party?.name ?? words.person(null), owner(each)];
     const element = row(label, bar("reserved", each, axis), words.reservationText(each, axis.now), each, axis);
-    if (booked) element.append(actions(endButton(booked, end), removeButton(booked)));
+    if (booked) element.append(actions(endButton(booked), removeButton(booked)));
     return element;
   });
   const text = [words.summary(model), " ", words.peopleText(model)];

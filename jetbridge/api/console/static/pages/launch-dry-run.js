@@ -17,7 +17,7 @@ const DECISIVE = "[name=flavor], [name=image], [name=count], [name=wait], [name=
  * A create would also pass a wait that is no duration on to filter plug-ins.
  * @param {Record<string, string>} values
  */
-export async function checkWait(values) {
+export async function checkTimes(values) {
   const given = ["wait", "duration"].filter((name) => values[name]?.trim());
   for (const name of can("jetbridge:servers:explain") ? given : [])
     await get(`${OURS}/dry-run`, { flavor: values.flavor, [name]: values[name].trim() }).catch((error) => {

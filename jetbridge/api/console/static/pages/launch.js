@@ -15,7 +15,7 @@ import { COMPUTE, can, get, isOperator, OURS, send, session } from "../lib/api.j
 import { fill, h } from "../lib/dom.js";
 import { duration, shortDuration } from "../lib/format.js";
 import { href, remember } from "../lib/route.js";
-import { checkWait, dryRun } from "./launch-dry-run.js";
+import { checkTimes, dryRun } from "./launch-dry-run.js";
 import { imageField } from "./launch-image.js";
 import { loginFields, userData } from "./launch-login.js";
 import { bootVolumes, loadStorage, storageFields, storageRequest } from "./launch-storage.js";
@@ -182,7 +182,7 @@ async function launch(values, keyName) {
   const name = values.name.trim();
   if (Number(count) === 1 && (await serversNamed(name)).length)
     throw new Error(`The project already has a server named ${name}. Choose another name, or delete that server.`);
-  await checkWait(values);
+  await checkTimes(values);
   const { disks, hints } = storageRequest(values);
   const { server } = await send("POST", `${COMPUTE}/servers`, {
     server: {
