@@ -92,6 +92,7 @@ def replace(conn: Connection, node_id: int, records: Mapping[str, HealthRecord])
             "address": address,
             "hold": record.hold and record.hold.to_text(),
             "problem": record.problem and record.problem.to_text(),
+            "problem_code": record.problem and record.problem.code,
         }
         for address, record in records.items()
         if before.get(address) != record

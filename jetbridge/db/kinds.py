@@ -94,13 +94,9 @@ class DeviceKind:
         """Delete the rows of a removed host."""
 
 
-def has_problem(code: str) -> sa.ColumnElement[bool]:
-    return _health.problem.startswith(f'{{"code": "{code}"', autoescape=True)
-
-
-_STATE_FROM_PROBLEM = sa.case((_health.problem.contains(f'"{DISABLED}"'), OFFLINE), else_=FAULTY)
+_STATE_FROM_PROBLEM = sa.case((_health.problem_code == DISABLED, OFFLINE), else_=FAULTY)
 IS_SUSPECT = _health.start_error.is_not(None) & _health.unproven_for.is_(None)
-IS_LOST = sa.or_(*map(has_problem, LOST_CODES))
+IS_LOST = _health.problem_code.in_(LOST_CODES)
 
 
 def _health_of(node: sa.Column[int], address: sa.ColumnElement[str]) -> sa.ColumnElement[bool]:

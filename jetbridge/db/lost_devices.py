@@ -21,7 +21,7 @@ Cards = Collection[tuple[int, str]]
 
 _health, _h = device_health.c, device_holdings.c
 _CARDS = sa.select(_health.compute_node_id, _health.address).where(kinds.IS_LOST)
-_MISSING_CARDS = _CARDS.where(kinds.has_problem(MISSING))
+_MISSING_CARDS = _CARDS.where(_health.problem_code == MISSING)
 _CARDS_OF_NODES = LookupQuery(_CARDS, _health.compute_node_id)
 _HOLDINGS = (
     sa.select(_h.id, _h.instance_uuid, _h.device_key, _h.kind, _h.model)
