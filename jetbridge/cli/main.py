@@ -21,8 +21,6 @@ from jetbridge.cli.shared import versions
 from jetbridge.cli.shared.failures import FAILURE, NOT_FOUND, USAGE, CliError
 
 INTERRUPTED = 130
-_YOUNG_OBJECTS = 50_000
-"""A short command then ends before the first garbage collection, which would only walk its imports."""
 
 
 class _Root(TyperGroup):
@@ -94,7 +92,6 @@ def main() -> None:
         for stream in (sys.stdin, sys.stdout, sys.stderr):
             if isinstance(stream, io.TextIOWrapper):
                 stream.reconfigure(encoding="utf-8-sig" if stream is sys.stdin else "utf-8", errors=stream.errors)
-    gc.set_threshold(_YOUNG_OBJECTS)
     code = run(sys.argv[1:])
     gc.freeze()  # the interpreter's garbage collections at exit would walk every imported object, several times
     sys.exit(code)

@@ -11,8 +11,6 @@ import typer
 
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.output import note
-from jetbridge.errors import Invalid
-from jetbridge.formats.pasted import MAX_CHARACTERS
 
 T = TypeVar("T")
 
@@ -29,6 +27,9 @@ def read_pasted(prompt: str, parse: Callable[[str], T]) -> T:
 
     Later lines stay unread. On a terminal, an empty line ends the input. Raises ``Invalid``.
     """
+    from jetbridge.errors import Invalid
+    from jetbridge.formats.pasted import MAX_CHARACTERS
+
     is_terminal, text = sys.stdin.isatty(), ""
     if is_terminal:
         typer.echo(f"{prompt}: ", nl=False, err=True)
