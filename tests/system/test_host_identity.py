@@ -2,6 +2,7 @@
 
 import pytest
 
+from jetbridge.compute import relays
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.service.allinone import AllInOne
@@ -67,3 +68,20 @@ def test_a_machine_keeps_its_name_in_every_service_after_a_rename_or_a_restore(t
     assert names_after_start("spare") == [("node7",)]
     with pytest.raises(InvalidConfiguration, match="Name it node7 again"):
         names_after_start("node7", host="node8")
+
+
+@pytest.mark.direct_hosts("the service's own machine is the host")
+@pytest.mark.parametrize(("transport_url", "address"), [(None, "127.0.0.1"), ("rabbit://127.0.0.1/", "node7")])
+def test_only_an_agent_among_separate_services_offers_disks_under_its_machines_name(
+    tmp_path, monkeypatch, transport_url, address
+):
+    pytest.importorskip("libvirt")
+    monkeypatch.setattr("socket.gethostname", lambda: "node7")
+    settings = Settings(connection_uri="test:///default", transport_url=transport_url)
+    service = AllInOne(settings, None, Cloud(tmp_path).state, port=0, spawn=forks())
+    service.start()
+    try:
+        relay = relays.offer(service.agents["node7"].host, lambda address, tls: (1, "secret"))
+    finally:
+        service.stop()
+    assert (relay["address"], bool(relay["certificate"])) == (address, bool(transport_url))
