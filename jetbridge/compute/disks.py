@@ -28,8 +28,6 @@ def handle_export(host: AgentHost, context: RequestContext, payload: payloads.Ex
     _require_owner(host, payload["server_uuid"], payload["storage"])
     with host.hypervisor_span(context, "export_disks", payload["server_uuid"]):
         return {
-            "address": "",
-            "root": "",
             "files": [asdict(file) for file in host.connection.disks.export(payload["storage"])],
             "joined": host.joined,
         }

@@ -310,7 +310,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "job_script": Method(OneServer, replies.JobScript),
         "domain_xml": Method(OneServer, replies.DomainXml),
         "external_event": Method(ExternalEvent),
-        "export_disks": Method(ExportDisks, replies.ExportedDisks),
+        "export_disks": Method(ExportDisks, replies.ExportedDisks, (2, 0)),
         "open_disk": Method(OpenDisk, replies.DataEndpoint, (1, 1)),
         "measure_disks": Method(MeasureDisks, replies.DiskUsage),
         "export_volume": Method(OneVolume, replies.ExportedVolume),

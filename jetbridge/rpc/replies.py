@@ -221,8 +221,6 @@ class DomainXml(TypedDict):
 
 
 class ExportedDisks(TypedDict):
-    address: str
-    root: str
     files: list[dict[str, Any]]  # the fields of DiskExport
     joined: NotRequired[bool]
 
