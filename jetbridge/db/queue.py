@@ -219,6 +219,13 @@ def listing(conn: Connection, project_id: str | None = None) -> list[QueuedReque
     return _listed(conn.execute(_LISTING if project_id is None else _LISTING.where(_t.project_id == project_id)))
 
 
+def waiting_among(conn: Connection, server_uuids: Sequence[str]) -> set[str]:
+    """Return those of the servers whose request is in the queue, and has not had its turn."""
+    has_no_turn = (_b.state == "waiting") | (_t.since.is_not(None) & _t.compute_node_id.is_(None))
+    query = sa.select(_t.instance_uuid).where(_IS_ACTIVE, has_no_turn)
+    return {row.instance_uuid for row in LookupQuery(query, _t.instance_uuid).among(conn, server_uuids)}
+
+
 def requests_of(conn: Connection, server_uuids: Sequence[str]) -> list[QueuedRequest]:
     """Return the requests that these servers have in the queue."""
     return _listed(_LISTING_OF_SERVERS.among(conn, server_uuids))

@@ -6,6 +6,7 @@ from jetbridge.views.guests import GuestState
 from jetbridge.views.jobs import JobView
 from jetbridge.views.load import LoadSummary
 from jetbridge.views.sentences import SentenceView
+from jetbridge.views.states import ServerStateName
 
 
 class ServerRevision(TypedDict):
@@ -79,6 +80,7 @@ class ServerOwners(TypedDict):
 
 
 class ServerActivity(LoadSummary, GuestState):
+    state: ServerStateName
     deadline: str | None
     """When a time limit or the end of a reservation stops the server."""
     extendable_seconds: int | None

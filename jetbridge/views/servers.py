@@ -14,6 +14,7 @@ from jetbridge.views.states import (
     FootprintName,
     LoginStateName,
     PowerStateName,
+    ServerStateName,
     TaskStateName,
     VmStateName,
 )
@@ -78,6 +79,8 @@ class ServerView(ServerDevices, ServerLocation, LoadSummary, GuestState):
     id: str
     name: str
     project_id: str
+    state: ServerStateName
+    """What every command and page shows."""
     vm_state: VmStateName
     task_state: TaskStateName | None
     power_state: PowerStateName

@@ -51,6 +51,11 @@ RequestOutcome = Literal["running", "succeeded", "failed", "cancelled"]
 GpuStateName = Literal["ready", "no_driver", "unusable", "unknown"]
 RecipeState = Literal["pending", "running", "done", "skipped", "failed", "not_run"]
 ReadinessState = Literal["off", "starting", "installing", "ready", "failed", "unknown"]
+ServerStateName = Literal[
+    "waiting", "starting", "booting", "installing", "ready", "running", "stopping", "stopped", "paused", "resized",
+    "rescued", "failed", "crashed", "host down", "lost GPU", "deleted", "rebooting", "saving", "moving", "confirming",
+    "reverting", "deleting", "pausing", "unpausing", "rebuilding", "rescuing", "unrescuing",
+]  # fmt: skip
 
 # Hosts and devices
 

@@ -9,7 +9,7 @@ from typing import Annotated, Literal
 from fastapi import APIRouter, Query, Response
 
 from jetbridge import __version__
-from jetbridge.api import server_sentences
+from jetbridge.api import server_sentences, server_states
 from jetbridge.api.call import ComputeCall, ContextOf, ServicesOf
 from jetbridge.api.compute.server_requests import UserData
 from jetbridge.api.compute.server_views import timestamp
@@ -321,6 +321,7 @@ def loads(
         found = server_rows.get_many(conn, servers.split(",")).values()
         visible = [each for each in found if context.sees(each.project_id)]
         figures, states = summaries(conn, visible), guest_states(conn, context, visible)
+        words = server_states.of_servers(conn, visible, states, services.settings.service_down_time)
         deadlines = _deadlines(conn, visible)
     settled = [each for each in visible if each.task_state is None]  # the page has the queue already
     sentences = {
@@ -332,6 +333,7 @@ def loads(
             uuid: {
                 **figures[uuid],
                 **states[uuid],
+                "state": words[uuid],
                 "deadline": deadlines[uuid][0],
                 "extendable_seconds": deadlines[uuid][1],
                 "sentence": sentences.get(uuid),

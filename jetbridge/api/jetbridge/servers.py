@@ -7,7 +7,7 @@ from typing import cast
 
 from fastapi import APIRouter
 
-from jetbridge.api import server_sentences
+from jetbridge.api import server_sentences, server_states
 from jetbridge.api.advice import advice_while_waiting, with_advice
 from jetbridge.api.call import ContextOf, ServicesOf
 from jetbridge.api.compute.extra_specs import ineffective_spec_warnings
@@ -65,6 +65,7 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
         may_copy = any(server.task_state or server.volumes for server in found)  # an attach has no task state
         steps_taken = operations.steps_in_progress(conn) if may_copy else ()
         loads, guests = summaries(conn, found), guest_states(conn, context, found)
+        states = server_states.of_servers(conn, found, guests, services.settings.service_down_time)
     if len(failed) == 1:  # a list would ask the scheduler for each failed server
         reasons = {
             uuid: with_advice(services, context, failed[0], fault, names.user) for uuid, fault in reasons.items()
@@ -80,6 +81,7 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
             "id": uuid,
             "name": server.display_name,
             "project_id": server.project_id,
+            "state": states[uuid],
             "vm_state": server.vm_state.value,
             "task_state": server.task_state.value if server.task_state is not None else None,
             "power_state": cast(PowerStateName, server.power_state.name),  # mypy types an enum's name as str

@@ -14,7 +14,7 @@ import typer
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.options import ConfigFile, Json, StateDir
 from jetbridge.cli.shared.output import cell, note, plain_table, print_json, print_table
-from jetbridge.cli.shared.server_states import STATES, state_of
+from jetbridge.cli.shared.server_states import shown_states
 from jetbridge.cli.shared.times import local_time
 from jetbridge.errors import JetbridgeError
 from jetbridge.reasons import counted
@@ -61,7 +61,7 @@ def _listed_states(state_dir: Path | None) -> dict[str, str]:
     from jetbridge.cli.admin.user_stores import connect_as_user
 
     with suppress(CliError), closing(connect_as_user(state_dir)) as client:
-        return {each["id"]: state_of(each) for each in client.servers.list()}
+        return shown_states(client)
     return {}
 
 
@@ -121,5 +121,8 @@ def _details(server: OwnedServer, listed: Mapping[str, str]) -> str:
 
 
 def _stored_state(server: OwnedServer) -> str:
+    """Return the state as far as the database says it, for when the service is down."""
+    from jetbridge.model.server_state import of_vm_state
+
     state = server["state"]
-    return state if state == "waiting" else STATES.get(state, state)
+    return state if state == "waiting" else of_vm_state(state)

@@ -11,7 +11,6 @@ from jetbridge.cli.shared import guest_state, own_servers
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
 from jetbridge.cli.shared.sentences import said
-from jetbridge.cli.shared.server_states import has_lost_card, state_of
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import table_time
 
@@ -46,13 +45,13 @@ def list_servers(
     limits = client.servers.deadlines(reserved=True)
     deadlines = {each["id"]: str(own_servers.stop_time(each)) for each in limits}
     if as_json:
-        print_json([{**each, "state": state_of(each), "deadline": deadlines.get(each["id"])} for each in servers])
+        print_json([{**each, "deadline": deadlines.get(each["id"])} for each in servers])
         return
     has_jobs = any(each["job"] for each in servers)
     rows = [
         (
             each["name"],
-            state_of(each),
+            each["state"],
             guest_state.gpus_with_cuda(each, own_servers.gpus_of(each)) or None,
             table_time(deadlines[each["id"]]) if each["id"] in deadlines else None,
             each["user"],
@@ -76,7 +75,7 @@ def _print_notes(client: Client, servers: list[ServerView]) -> None:
 
 def state_and_next_step(server: ServerView, key: str) -> str:
     """Say why a server does not run, as in "server train is stopped. `jetbridge start train` starts it"."""
-    name, state = cell(server["name"]), state_of(server)
+    name, state = cell(server["name"]), server["state"]
     if sentence := said(server["sentence"]):
         return f"server {name} does not run. {sentence}"
     if state == "stopped":
@@ -92,7 +91,8 @@ def _job_state(server: ServerView) -> str | None:
 
 
 def _about_gpus(server: ServerView) -> str:
-    if state_of(server) == "stopped" and not has_lost_card(server) and (gpus := own_servers.gpus_of(server)):
+    has_lost_card = server["sentence"] is not None and server["sentence"]["code"] == "unavailable.lost_card"
+    if server["state"] == "stopped" and not has_lost_card and (gpus := own_servers.gpus_of(server)):
         return f"It still holds its {cell(gpus)}. `{own_servers.command_for('stop', server['name'])}` gives that back."
     if server["footprint"] == "without_gpus" and server["vm_state"] == "active":
         return "It runs without its GPUs. After a stop, a start gets them again."

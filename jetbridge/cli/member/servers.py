@@ -16,7 +16,7 @@ from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, warn
 from jetbridge.cli.shared.own_servers import Others, Server, resolve
 from jetbridge.cli.shared.sentences import is_waiting, said
-from jetbridge.cli.shared.server_states import shown_state, state_of
+from jetbridge.cli.shared.server_states import shown_state
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import local_time, with_local_times
 from jetbridge.findings import Finding
@@ -110,7 +110,7 @@ def _state(server: ServerView) -> str:
 
     notes: dict[FootprintName, str] = {"disks_only": " (released)", "without_gpus": " (without GPUs)"}
     note = notes.get(server["footprint"], "")
-    return state_of(server) + (" (host disk is full)" if server["fault"] == FULL_DISK else note)
+    return server["state"] + (" (host disk is full)" if server["fault"] == FULL_DISK else note)
 
 
 @with_service

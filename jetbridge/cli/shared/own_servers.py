@@ -23,7 +23,6 @@ if TYPE_CHECKING:
     from jetbridge.views.deadlines import DeadlineView
     from jetbridge.views.sentences import SentenceView
     from jetbridge.views.servers import ServerDetail, ServerView
-    from jetbridge.views.states import VmStateName
 
 Name = Annotated[
     str, typer.Argument(metavar="NAME", help="A server of your project, or an id.", autocompletion=completion.servers)
@@ -261,20 +260,13 @@ def listed(client: Client) -> list[ServerView]:
     return [each for each in visible if each["project_id"] == project]
 
 
-def is_unreachable(server: ServerView) -> bool:
-    """Return whether the recorded state may be wrong. A server that was stopped stays so."""
-    code = server["sentence"]["code"] if server["sentence"] else None
-    at_rest: tuple[VmStateName, ...] = ("stopped", "error")
-    return code == "unavailable.host_down" and server["vm_state"] not in at_rest
-
-
 def holders_advice(client: Client, sentence: SentenceView | None) -> str:
     """Name the project's running servers that have the busy GPU. Their owner might otherwise wait for them for ever."""
     from jetbridge.reasons import some
 
     gpu = sentence["fields"].get("gpu") if sentence and sentence["code"] == "busy.gpu" else None
     running = [each for each in listed(client) if each["vm_state"] == "active"] if gpu else []
-    holders = [each for each in running if gpu in _gpu_names(each) and not is_unreachable(each)]
+    holders = [each for each in running if gpu in _gpu_names(each) and each["state"] != "host down"]
     if not holders:
         return ""
     named = some([f"{each['name']} ({each['user']})" for each in holders])

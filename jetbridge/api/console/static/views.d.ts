@@ -2013,6 +2013,7 @@ type ServerActivity = {
   cuda_version: string | null;
   pytorch_install: string | null;
   guest_warnings: GuestWarningView[];
+  state: "waiting" | "starting" | "booting" | "installing" | "ready" | "running" | "stopping" | "stopped" | "paused" | "resized" | "rescued" | "failed" | "crashed" | "host down" | "lost GPU" | "deleted" | "rebooting" | "saving" | "moving" | "confirming" | "reverting" | "deleting" | "pausing" | "unpausing" | "rebuilding" | "rescuing" | "unrescuing";
   deadline: string | null;
   extendable_seconds: number | null;
   sentence: SentenceView | null;
@@ -2049,6 +2050,7 @@ type ServerDetail = {
   id: string;
   name: string;
   project_id: string;
+  state: "waiting" | "starting" | "booting" | "installing" | "ready" | "running" | "stopping" | "stopped" | "paused" | "resized" | "rescued" | "failed" | "crashed" | "host down" | "lost GPU" | "deleted" | "rebooting" | "saving" | "moving" | "confirming" | "reverting" | "deleting" | "pausing" | "unpausing" | "rebuilding" | "rescuing" | "unrescuing";
   vm_state: "building" | "active" | "stopped" | "error" | "deleted" | "paused" | "resized" | "rescued" | "shelved_offloaded";
   task_state: "scheduling" | "spawning" | "powering-off" | "powering-on" | "rebooting" | "rebooting_hard" | "deleting" | "pausing" | "unpausing" | "image_snapshot" | "rebuilding" | "shelving" | "unshelving" | "resize_migrating" | "resize_confirming" | "resize_reverting" | "rescuing" | "unrescuing" | null;
   power_state: "NOSTATE" | "RUNNING" | "PAUSED" | "SHUTDOWN" | "CRASHED";
@@ -2218,6 +2220,7 @@ type ServerView = {
   id: string;
   name: string;
   project_id: string;
+  state: "waiting" | "starting" | "booting" | "installing" | "ready" | "running" | "stopping" | "stopped" | "paused" | "resized" | "rescued" | "failed" | "crashed" | "host down" | "lost GPU" | "deleted" | "rebooting" | "saving" | "moving" | "confirming" | "reverting" | "deleting" | "pausing" | "unpausing" | "rebuilding" | "rescuing" | "unrescuing";
   vm_state: "building" | "active" | "stopped" | "error" | "deleted" | "paused" | "resized" | "rescued" | "shelved_offloaded";
   task_state: "scheduling" | "spawning" | "powering-off" | "powering-on" | "rebooting" | "rebooting_hard" | "deleting" | "pausing" | "unpausing" | "image_snapshot" | "rebuilding" | "shelving" | "unshelving" | "resize_migrating" | "resize_confirming" | "resize_reverting" | "rescuing" | "unrescuing" | null;
   power_state: "NOSTATE" | "RUNNING" | "PAUSED" | "SHUTDOWN" | "CRASHED";

@@ -61,7 +61,7 @@ export default function serverPage({ params: [id], query, signal }) {
   let tab = new AbortController();
   /** @param {ServerPage} page */
   function render(page) {
-    const { server, offers, latest, waiting, extras } = page;
+    const { server, offers, latest, extras } = page;
     tab.abort();
     tab = new AbortController();
     const shown = AbortSignal.any([signal, tab.signal]);
@@ -71,7 +71,7 @@ export default function serverPage({ params: [id], query, signal }) {
     return [
       heading(server.name, {
         trail: [link("Servers", ["servers"])],
-        badges: [statusBadge(server, waiting, extras), server.locked && badge("Locked", "quiet")],
+        badges: [statusBadge(server, extras), server.locked && badge("Locked", "quiet")],
         text: [extras && `Owner: ${ownerName(extras)}`, withoutGpus(server), server.description]
           .filter(Boolean)
           .join(" · "),
@@ -110,9 +110,9 @@ async function loadExtras(id) {
   if (!can("jetbridge:servers:show")) return undefined;
   const { server } = await get(url(OURS, "servers", id));
   const { name, copy, progress, sentence, login, login_name, gpu_state, guest_warnings, readiness, recipes } = server;
-  const { cuda_version, pytorch_install, job } = server;
+  const { cuda_version, pytorch_install, job, state, user, is_own } = server;
   const guest = { gpu_state, guest_warnings, readiness, recipes, cuda_version, pytorch_install, job };
-  return { id, name, copy, progress, sentence, login, login_name, user: server.user, is_own: server.is_own, ...guest };
+  return { id, name, copy, progress, sentence, login, login_name, state, user, is_own, ...guest };
 }
 
 /** Returns the latest action if it left a message. A boot may have succeeded on a second host. @param {string} id */

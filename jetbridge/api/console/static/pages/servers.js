@@ -157,7 +157,7 @@ function serverTable({ page, servers, owners, holdings, loads, waiting, marker, 
     return {
       Name: [h("strong", "", link(server.name, ["servers", server.id])), hint(server.description)],
       Owner: ownerName(owner),
-      State: [statusBadge(server, waiting, turn), turnHints(server, waiting, turn)],
+      State: [statusBadge(server, turn), turnHints(server, waiting, turn)],
       "Devices and flavor": [
         devices && server.status === "SHUTOFF" ? `Still holds ${devices}` : devices,
         guestBadges(server, turn),

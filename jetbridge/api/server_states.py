@@ -1,0 +1,30 @@
+"""Finds the word for each server's state. A list costs the same few statements whatever its length."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from jetbridge.api.server_sentences import down_hosts
+from jetbridge.db import lost_devices, queue
+from jetbridge.db.connection import Connection
+from jetbridge.model.server import Server
+from jetbridge.model.server_state import state_of
+from jetbridge.views.guests import GuestState
+from jetbridge.views.states import ServerStateName
+
+
+def of_servers(
+    conn: Connection, servers: Sequence[Server], guests: Mapping[str, GuestState], down_time: int
+) -> dict[str, ServerStateName]:
+    waiting = queue.waiting_among(conn, [server.uuid for server in servers if server.task_state is not None])
+    down, with_lost_card = down_hosts(conn, servers, down_time), lost_devices.of_servers(conn, servers)
+    return {
+        server.uuid: state_of(
+            server,
+            guests[server.uuid]["readiness"],
+            is_waiting=server.uuid in waiting,
+            host_is_down=server.host in down,
+            has_lost_card=server.uuid in with_lost_card,
+        )
+        for server in servers
+    }
