@@ -160,7 +160,7 @@ class InvalidLibvirtMdevConfig(Invalid):
 
 
 class PciConfigInvalidSpec(Invalid):
-    template = "Invalid [pci]device_spec config: {reason}"
+    template = "{reason}"
 
 
 class PciDeviceWrongAddressFormat(JetbridgeError):
@@ -168,15 +168,15 @@ class PciDeviceWrongAddressFormat(JetbridgeError):
 
 
 class PciDeviceInvalidDeviceName(JetbridgeError):
-    template = "Invalid [pci]device_spec config: devname and address exclude each other, both are given in {spec}"
+    template = "devname and address exclude each other, both are given in {spec}"
 
 
 class PciDeviceRemoteManagedNotPresent(JetbridgeError):
-    template = "Invalid [pci]device_spec config: the remote-managed device {devname} is not present on this host"
+    template = "the remote-managed device {devname} is not present on this host"
 
 
 class PciDeviceInvalidPFRemoteManaged(JetbridgeError):
-    template = "Invalid [pci]device_spec config: PF {address} must not be remote-managed, only its VFs can be"
+    template = "PF {address} must not be remote-managed, only its VFs can be"
 
 
 class PciDeviceNotFoundById(NotFound):

@@ -94,7 +94,7 @@ Bad input and an unknown name have only their message.
 | --- | --- |
 | A server, its verdicts, an entry of the queue, the dry run and a refusal, all under `/jetbridge/v1` | `sentence`. It is null if there is nothing to explain |
 | A refusal of the Compute, Block Storage, Network or Image API | `jetbridge:sentence`, beside `message` |
-| An entry of `os-instance-actions` that failed, or that stopped a server without its owner | `jetbridge:sentence`. A failed one also has `jetbridge:failed` |
+| An entry of `os-instance-actions` that failed, or that stopped a server without its owner | `jetbridge:sentence`. A failed one also has `jetbridge:failed`, and its whole `jetbridge:cause` |
 | `allowed-actions` | `sentences`, by withheld action |"""
 
 SENTENCE_FIELDS = """\

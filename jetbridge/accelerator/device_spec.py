@@ -69,9 +69,9 @@ class AcceleratorSpec:
 def parse_accelerator_specs(values: Sequence[str], facts: HostFacts) -> tuple[AcceleratorSpec, ...]:
     """Parse all lines in order. Raises ``InvalidConfiguration`` naming the line, key, value and fix."""
     try:
-        selectors = parse_device_specs(values, facts, report_in_placement=True)
+        selectors = parse_device_specs(values, facts, report_in_placement=True, option=OPTION)
     except JetbridgeError as error:
-        raise InvalidConfiguration(error.cause.replace("[pci]device_spec", OPTION), fix=error.fix) from None
+        raise InvalidConfiguration(error.cause, fix=error.fix) from None
     return tuple(_spec(selector) for selector in selectors)
 
 

@@ -201,7 +201,5 @@ def failure(action: Mapping[str, Any]) -> ClientError | None:
     """Return the error of an entry of ``os-instance-actions``, or None if it has not failed."""
     if not action.get("jetbridge:failed"):
         return None
-    detail = (action["message"] or "").removeprefix("Error: ")
-    if detail.endswith("..."):
-        detail += f" See `jetbridge explain {action['instance_uuid']}`"
+    detail = action.get("jetbridge:cause") or action["message"] or ""
     return ClientError(detail, sentence=action.get("jetbridge:sentence"))

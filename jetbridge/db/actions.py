@@ -21,7 +21,7 @@ from jetbridge.db.tables import instance_actions, instance_actions_events
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.failure import OTHER_FAILURE
 from jetbridge.model.workflow import DELETE_EVENT
-from jetbridge.sentences.message import form_of, from_form, own
+from jetbridge.sentences.message import form_of, from_form, own, worded
 
 _a = instance_actions.c
 _e = instance_actions_events.c
@@ -60,6 +60,7 @@ _ACTIONS = sa.select(instance_actions, _LAST_EVENT_TIME.label("last_event_at")).
 @dataclass(frozen=True)
 class Action:
     """``failure`` is the code of its sentence if it has failed. ``message`` then begins with "Error", and else is a note.
+    ``cause`` is a failure's message without that word.
 
     ``updated_at`` is when it or one of its events last changed.
     """
@@ -73,6 +74,7 @@ class Action:
     start_time: datetime
     finish_time: datetime | None
     message: str | None
+    cause: str
     updated_at: datetime | None
     failure: str | None = None
     by_admin: bool | None = None
@@ -146,6 +148,19 @@ def set_message(conn: Connection, instance_uuid: str, request_id: str, message: 
     conn.execute(query.values(message=shortened(message), form=canonical(form_of(message))))
 
 
+def failure_note(cause: str) -> str:
+    """Return the message of a failed action. It begins with the word that Nova's clients look for."""
+    return worded("Error: {error}", error=cause)
+
+
+def _cause(message: str) -> str:
+    """Return the cause in a failed action's message. That of an earlier release has no fields, and stays whole."""
+    form = form_of(message)
+    if isinstance(form, dict) and "error" in form.get("fields", ()):
+        return from_form(form["fields"]["error"])
+    return "" if message == _ERROR["message"] else message
+
+
 def shortened(message: str) -> str:
     return textwrap.shorten(message, 255, placeholder="...")
 
@@ -200,7 +215,7 @@ def of_server(conn: Connection, instance_uuid: str, *, limit: int | None = None)
 def latest(conn: Connection, instance_uuids: Sequence[str], names: Collection[str]) -> dict[str, Action]:
     """Return each server's newest action with one of these names."""
     rows = _latest_named(frozenset(names)).among(conn, instance_uuids)
-    return {row.instance_uuid: from_row(Action, row) for row in rows}
+    return {row.instance_uuid: from_row(Action, row, cause="") for row in rows}
 
 
 @cache
@@ -243,7 +258,8 @@ def events_of(conn: Connection, action_ids: Sequence[int]) -> dict[int, tuple[Ac
 def _action(row: Row[Any]) -> Action:
     updated_at = max((at for at in (row.updated_at, row.last_event_at) if at is not None), default=None)
     message = row.message if row.form is None else from_form(decoded(row.form))
-    return from_row(Action, row, message=message, updated_at=updated_at)
+    cause = _cause(message) if message and row.failure else ""
+    return from_row(Action, row, message=message, cause=cause, updated_at=updated_at)
 
 
 def note(conn: Connection, uuid: str, request_id: str, event: str, text: str, *, host: str, now: datetime) -> None:

@@ -108,19 +108,22 @@ class DeviceSpec:
 
 
 def parse_device_specs(
-    values: Sequence[str], facts: HostFacts, *, report_in_placement: bool = False
+    values: Sequence[str], facts: HostFacts, *, report_in_placement: bool = False, option: str = "[pci]device_spec"
 ) -> tuple[DeviceSpec, ...]:
-    """Parse all lines of all values, in order. An error names the line, the key and the value.
+    """Parse all lines of all values, in order. An error names the ``option``, the line, the key and the value.
 
     Interfaces and SR-IOV capability are looked up on the host now: parse again before each inventory pass.
     Raises ``PciConfigInvalidSpec``, ``PciDeviceWrongAddressFormat``, ``PciDeviceInvalidDeviceName``,
     ``PciDeviceRemoteManagedNotPresent``, ``PciDeviceInvalidPFRemoteManaged`` or ``PciDeviceNotFoundById``.
     """
-    lines = [line for value in values for line in _lines(value)]
-    return tuple(
-        _parse_line_with_context(line, position, facts, report_in_placement)
-        for position, line in enumerate(lines, start=1)
-    )
+    try:
+        lines = [line for value in values for line in _lines(value)]
+        return tuple(
+            _parse_line_with_context(line, position, facts, report_in_placement)
+            for position, line in enumerate(lines, start=1)
+        )
+    except JetbridgeError as error:
+        raise error.reworded(f"Invalid {option} config: {error.cause}") from None
 
 
 def first_match(specs: Sequence[DeviceSpec], report: Report) -> DeviceSpec | None:

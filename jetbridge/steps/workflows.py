@@ -250,11 +250,13 @@ def _error_note(workflow: Workflow, details: Details) -> str | None:
         return None
     error_class = getattr(errors, details.error_code or Conflict.__name__, HypervisorError)
     if workflow.shows_errors == "ours" and issubclass(error_class, HypervisorError):
-        return (
-            f"Error: The hypervisor could not {details.action} the guest. An administrator can read why with"
-            " `openstack server event show`."
+        return actions.failure_note(
+            own(
+                f"The hypervisor could not {details.action} the guest. An administrator can read why with"
+                " `openstack server event show`."
+            )
         )
-    return worded("Error: {error}", error=details.error)
+    return actions.failure_note(details.error or "")
 
 
 def workflow_of(operation: Operation) -> Workflow:

@@ -240,6 +240,7 @@ def test_a_member_reads_why_a_start_failed_but_not_the_hypervisors_words(tmp_pat
             cloud.wait(server, "SHUTOFF", "ERROR")
             latest = queue.ok("GET", f"/servers/{server}/os-instance-actions", user="ana")["instanceActions"][0]
             assert latest["message"].startswith(f"Error: The hypervisor could not {name} the guest.")
+            assert latest["message"] == f"Error: {latest['jetbridge:cause']}"
             events = f"/servers/{server}/os-instance-actions/{latest['request_id']}"
             assert ["/srv/secret" in queue.send("GET", events, user=user).text for user in ("ana", "admin")] == [
                 False,

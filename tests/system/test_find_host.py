@@ -160,7 +160,7 @@ def test_a_failed_start_is_explained_in_full_until_the_next_one_waits(team, caps
     error = "QEMU has ended. " * 20 + "This is the cause"
     break_hosts(team, failure={"error": error}, **dict.fromkeys(HOSTS, "start_domain"))
     assert run(["start", guest.id, *as_admin(team)]) == 1
-    assert f"... See `jetbridge explain {guest.id}`" in capsys.readouterr().err
+    assert error in capsys.readouterr().err
     verdicts = f"/jetbridge/v1/servers/{guest.id}/verdicts"
     assert error in team.ok("GET", verdicts)["fault"]
     break_hosts(team)

@@ -91,4 +91,5 @@ def test_a_name_that_cannot_be_typed_gets_no_command(name):
 
 def test_a_failed_action_is_known_by_its_field():
     assert failure({"message": "Error rates are a note", "jetbridge:failed": False}) is None
-    assert text_of(failure({"message": "Error: no room", "jetbridge:failed": True})) == "no room"
+    failed = {"message": "Error: no...", "jetbridge:cause": "no room", "jetbridge:failed": True}
+    assert text_of(failure(failed)) == "no room"

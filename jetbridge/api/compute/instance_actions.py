@@ -72,7 +72,10 @@ def index(
 
 def _worded(call: Call, conn: Connection, actions: Sequence[Action]) -> list[Action]:
     read = reader_of(conn, call.context).read
-    return [replace(action, message=action.message and db.shortened(read(action.message))) for action in actions]
+    return [
+        replace(action, message=action.message and db.shortened(read(action.message)), cause=read(action.cause))
+        for action in actions
+    ]
 
 
 def _touched_within(action: Action, since: datetime | None, before: datetime | None) -> bool:
@@ -115,7 +118,7 @@ def _action(call: Call, server: Server, action: Action) -> dict[str, Any]:
     if sentence := server_sentences.of_action(action, server):  # strict clients see no new field on other actions
         view["jetbridge:sentence"] = sentence.with_fields(remedy="").view()  # advice is about the present state
     if action.failure is not None:
-        view["jetbridge:failed"] = True
+        view |= {"jetbridge:failed": True, "jetbridge:cause": action.cause}
     return view
 
 

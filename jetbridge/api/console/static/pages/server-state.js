@@ -61,5 +61,5 @@ function actionNotice(server, action, sentence) {
   return action && notice("info", words(action.action), action.message);
 }
 
-/** @param {ServerEvent} action */
-export const causeOf = ({ message }) => message?.replace(/^Error:? ?/, "");
+/** @param {ServerEvent & { "jetbridge:cause"?: string }} action */
+export const causeOf = (action) => action["jetbridge:cause"] ?? action.message;
