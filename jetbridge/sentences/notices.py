@@ -207,8 +207,8 @@ _FOR_ADMINS = {
     "fault.card_quarantined": Words("Card {address} of host {host} is quarantined. {detail}"),
     "fault.card_errors": Words(
         "Server {server} reports an error of the {gpu} at {address} of {host}: {error}."
-        "[ The card needs a reset{needs_reset:if}, and the guest's driver can be the cause.]"
-        "[ In all, {servers} servers of {people} have reported errors {place}.]"
+        "[ It needs a reset{needs_reset:if}. Suspect the driver too.]"
+        "[ {servers} servers of {people} have reported errors {place}.]"
         " If you trust the reports, run `jetbridge devices disable {host:argument} {address}`"
     ),
     "fault.card_lost": Words(

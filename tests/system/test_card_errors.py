@@ -85,7 +85,7 @@ def test_a_card_that_hangs_reaches_the_admin_and_its_owners_read_to_restart(site
         site.remove(server)
     assert site.histories() == [(CARD, [("ali", 119), ("bo", 119), ("ana", 119)])]
     [told] = site.told("admin", current=True)
-    assert "The card needs a reset, and the guest's driver can be the cause. In all, 3 servers of 3 people" in told
+    assert "It needs a reset. Suspect the driver too. 3 servers of 3 people" in told
 
 
 def test_a_routine_remap_is_only_in_the_history_and_hides_no_later_error(site):
