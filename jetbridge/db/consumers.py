@@ -12,7 +12,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db.batches import LookupQuery, one_of
 from jetbridge.db.clock import utcnow
 from jetbridge.db.operations import IS_BUILD
-from jetbridge.db.tables import NOT_DELETED, builds, claims, instances, placement_consumers
+from jetbridge.db.tables import NOT_DELETED, claims, instances, operations, placement_consumers
 from jetbridge.model.claim import Role
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.server import TaskState
@@ -73,7 +73,7 @@ def _placed_or_building() -> sa.Select[Any]:
 
 
 def _building() -> sa.Select[Any]:
-    return sa.select(builds.c.instance_uuid).where(one_of(builds.c.state, UNFINISHED), IS_BUILD)
+    return sa.select(operations.c.instance_uuid).where(one_of(operations.c.state, UNFINISHED), IS_BUILD)
 
 
 _known = placement_consumers.alias("known").c

@@ -11,10 +11,10 @@ import sqlalchemy as sa
 from jetbridge.db.connection import Connection
 from jetbridge.db.services import COMPUTE, alive_since
 from jetbridge.db.tables import (
-    builds,
     claims,
     compute_nodes,
     instances,
+    operations,
     pci_devices,
     provider_reports,
     services,
@@ -89,7 +89,7 @@ def failed_drains(conn: Connection) -> set[str]:
     """Return the hosts that a drain should have emptied, and that still have a server or a volume."""
     has_server = sa.exists().where(claims.c.compute_node_id == _n.id, claims.c.kept_until.is_(None))
     has_volume = sa.exists().where(volumes.c.host == _n.host, volumes.c.status != VolumeStatus.DELETING.value)
-    is_draining = sa.exists().where(builds.c.instance_uuid == _n.uuid, builds.c.state.in_(UNFINISHED))
+    is_draining = sa.exists().where(operations.c.instance_uuid == _n.uuid, operations.c.state.in_(UNFINISHED))
     drained = sa.select(_s.host).where(_s.should_be_empty, _s.deleted == 0)
     query = sa.select(_n.host).where(_n.deleted == 0, _n.host.in_(drained), ~is_draining, has_server | has_volume)
     return set(conn.scalars(query))

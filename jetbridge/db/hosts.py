@@ -31,7 +31,7 @@ from jetbridge.reasons import some
 MAX_NAMED = 5
 """The most servers that a refusal lists by name."""
 
-_n, _i, _b = tables.compute_nodes.c, tables.instances.c, tables.builds.c
+_n, _i, _b = tables.compute_nodes.c, tables.instances.c, tables.operations.c
 _IN_USE = sa.select(_n.id).where(
     _n.id == sa.bindparam("node"),
     sa.or_(

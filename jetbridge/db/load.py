@@ -15,12 +15,12 @@ from sqlalchemy.engine import Connection
 from jetbridge.db.batches import LookupQuery, batches, one_of
 from jetbridge.db.tables import (
     NOT_DELETED,
-    builds,
     device_holdings,
     holding_load,
     instance_actions,
     instances,
     load_history,
+    operations,
     server_load,
 )
 from jetbridge.model.device_category import Category
@@ -68,7 +68,9 @@ _ACTED = sa.exists().where(_a.instance_uuid == _l.instance_uuid, _a.action != WA
 _ACTED_SINCE = sa.or_(  # as two conditions, so that each uses the index of the finish time
     _ACTED.where(_a.finish_time > _l.sampled_at), _ACTED.where(_a.finish_time.is_(None), _a.start_time > _l.sampled_at)
 )
-_IN_OPERATION = sa.exists().where(builds.c.instance_uuid == _l.instance_uuid, one_of(builds.c.state, UNFINISHED))
+_IN_OPERATION = sa.exists().where(
+    operations.c.instance_uuid == _l.instance_uuid, one_of(operations.c.state, UNFINISHED)
+)
 _WARNED = _CURRENT.where(
     _l.release_at.is_not(None), _l.sampled_at <= _NOW, one_of(_i.vm_state, RELEASABLE), ~_IN_OPERATION, ~_ACTED_SINCE
 )

@@ -15,16 +15,16 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.connection import is_writer
 from jetbridge.db.paging import EVERYTHING, Page, scan
-from jetbridge.db.tables import builds
+from jetbridge.db.tables import operations
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.operation import IN_PROGRESS, UNFINISHED, Operation
 from jetbridge.model.workflow import Subject, Workflow, kinds_with, storing
 from jetbridge.sentences.message import form_of, from_form
 
-_t = builds.c
+_t = operations.c
 
-_ALL = sa.select(builds).order_by(_t.id)
-_ONE = sa.select(builds).where(_t.id == sa.bindparam("operation"))
+_ALL = sa.select(operations).order_by(_t.id)
+_ONE = sa.select(operations).where(_t.id == sa.bindparam("operation"))
 _OF_SERVER = _ALL.where(_t.instance_uuid == sa.bindparam("server"))
 _UNFINISHED = _ALL.where(_t.state.in_(UNFINISHED))
 _UNFINISHED_OF_SERVER = _OF_SERVER.where(one_of(_t.state, UNFINISHED))
@@ -33,8 +33,8 @@ _STEPS = _BUSY.add_columns(_t.step)
 _RUNNING_OWNERS = sa.select(_t.owner).where(_t.state == "running").distinct()
 _SAVED_FIELDS = ("kind", "host", "step", "state", "owner", "reason", "attempts")
 _ERROR_FORM = "error_form"  # beside the error in the stored details
-_INSERT = builds.insert()
-_UPDATE = builds.update().where(_t.id == sa.bindparam("operation"))
+_INSERT = operations.insert()
+_UPDATE = operations.update().where(_t.id == sa.bindparam("operation"))
 
 
 def whose_workflow(has_property: Callable[[Workflow], bool]) -> sa.ColumnElement[bool]:
@@ -128,7 +128,7 @@ def migrations(conn: Connection, project_id: str | None, page: Page) -> Iterator
     def with_details(page: Page, **wanted: object) -> Iterator[Operation]:
         wanted = {key: value for key, value in wanted.items() if value is not None}
         texts = (_t.details.contains(canonical({key: value})[1:-1], autoescape=True) for key, value in wanted.items())
-        query = sa.select(builds).where(whose_workflow(lambda each: each.is_migration), *texts)
+        query = sa.select(operations).where(whose_workflow(lambda each: each.is_migration), *texts)
         rows = scan(conn, query, page, keys={"id": _t.id}, default=(("id", "desc"),), unique=_t.id)
         return (each for each in map(_operation, rows) if wanted.items() <= each.details.items())
 
@@ -142,7 +142,7 @@ def migrations(conn: Connection, project_id: str | None, page: Page) -> Iterator
 
 def heartbeat(conn: Connection, *owners: str, now: datetime | None = None) -> int:
     """Refresh the heartbeat of all running operations of these processes or sessions, and return their number."""
-    query = builds.update().where(_t.state == "running").values(heartbeat=now or utcnow())
+    query = operations.update().where(_t.state == "running").values(heartbeat=now or utcnow())
     return sum(conn.execute(query.where(_t.owner.in_(batch))).rowcount for batch in batches(owners))
 
 
@@ -150,7 +150,9 @@ def purge(conn: Connection, older_than: datetime) -> int:
     """Delete the operations that ended earlier, except the migration history. Return their number."""
     ended = sa.func.coalesce(_t.updated_at, _t.created_at)
     is_history = whose_workflow(lambda each: each.is_migration)
-    return conn.execute(builds.delete().where(_t.state.not_in(UNFINISHED), ~is_history, ended < older_than)).rowcount
+    return conn.execute(
+        operations.delete().where(_t.state.not_in(UNFINISHED), ~is_history, ended < older_than)
+    ).rowcount
 
 
 def _load(conn: Connection, query: sa.Select[Any], values: Mapping[str, object] | None = None) -> tuple[Operation, ...]:

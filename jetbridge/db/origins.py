@@ -7,17 +7,17 @@ import sqlalchemy as sa
 from jetbridge.db.batches import one_of
 from jetbridge.db.codec import decoded
 from jetbridge.db.connection import Connection
-from jetbridge.db.tables import builds, instances
+from jetbridge.db.tables import instances, operations
 from jetbridge.model.constraints import Origin
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import VmState
 from jetbridge.model.workflow import Details
 
-_i, _b = instances.c, builds.c
+_i, _b = instances.c, operations.c
 _SERVER = (
     sa.select(_i.hardware_version, _i.launched_at, _i.host, _i.flavorid, _i.vm_state, _b.kind, _b.details)
-    .outerjoin_from(instances, builds, (_b.instance_uuid == _i.uuid) & one_of(_b.state, UNFINISHED))
+    .outerjoin_from(instances, operations, (_b.instance_uuid == _i.uuid) & one_of(_b.state, UNFINISHED))
     .where(_i.uuid == sa.bindparam("server"), _i.deleted == 0)
 )
 

@@ -19,7 +19,6 @@ from jetbridge.db import reservations, tables
 from jetbridge.db.batches import batches
 from jetbridge.db.engine import Database
 from jetbridge.db.tables import (
-    builds,
     device_cleanings,
     device_holdings,
     instance_actions,
@@ -27,6 +26,7 @@ from jetbridge.db.tables import (
     instance_extra,
     instances,
     metadata,
+    operations,
     quota_reservations,
     server_group_members,
     time_limits,
@@ -46,7 +46,7 @@ _PURGED_TABLES = (
     tables.server_load,
     tables.load_history,
     tables.reservation_servers,
-    builds,
+    operations,
     quota_reservations,
     server_group_members,
     time_limits,
@@ -134,7 +134,9 @@ def _in_cleanup(conn: Connection, uuids: Sequence[str], ignored: Sequence[sa.Tab
     )
     queries = [sa.select(each.c.instance_uuid).where(each.c.instance_uuid.in_(uuids)) for each in holders]
     queries += [
-        sa.select(builds.c.instance_uuid).where(builds.c.instance_uuid.in_(uuids), builds.c.state.in_(UNFINISHED)),
+        sa.select(operations.c.instance_uuid).where(
+            operations.c.instance_uuid.in_(uuids), operations.c.state.in_(UNFINISHED)
+        ),
         sa.select(_i.uuid).where(_i.uuid.in_(uuids), _i.shelved_image.is_not(None)),
     ]
     return {uuid for query in queries for uuid in conn.execute(query).scalars()}

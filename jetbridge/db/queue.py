@@ -16,7 +16,7 @@ from jetbridge.db import choices, locks, request_specs
 from jetbridge.db.batches import LookupQuery, one_of
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.operations import IS_BUILD, whose_workflow
-from jetbridge.db.tables import builds, claims, instances, queue_entries, reservations
+from jetbridge.db.tables import claims, instances, operations, queue_entries, reservations
 from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.request_spec import RequestSpec
@@ -92,7 +92,7 @@ class QueuedRequest(NamedTuple):
     locked: bool = False
 
 
-_t, _b, _c, _i = queue_entries.c, builds.c, claims.c, instances.c
+_t, _b, _c, _i = queue_entries.c, operations.c, claims.c, instances.c
 _STORED_FIELDS = [name for name in Entry._fields if name not in ("parked", "moving", "user_id")]
 _IS_MOVING = whose_workflow(lambda each: each.may_wait and each.copies_disks)
 _OWNER = sa.select(_i.user_id).where(_i.uuid == _t.instance_uuid).scalar_subquery()

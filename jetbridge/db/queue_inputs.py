@@ -16,10 +16,10 @@ from sqlalchemy.engine import Connection
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.tables import (
     NOT_DELETED,
-    builds,
     device_holdings,
     flavor_extra_specs,
     instances,
+    operations,
     time_limits,
     unused_reservations,
 )
@@ -28,7 +28,7 @@ from jetbridge.model.operation import IN_PROGRESS
 from jetbridge.model.time_limit import Timer
 from jetbridge.model.waiting import PREEMPTIBLE_KEY
 
-_t, _b, _h, _i = time_limits.c, builds.c, device_holdings.c, instances.c
+_t, _b, _h, _i = time_limits.c, operations.c, device_holdings.c, instances.c
 _TIMERS = sa.select(
     _t.instance_uuid, _t.started_at, _t.extended_seconds, _t.extended_for, _i.time_limit_seconds, _i.stated_seconds
 ).where(_i.uuid == _t.instance_uuid, NOT_DELETED, _i.host.is_not(None))

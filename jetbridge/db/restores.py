@@ -21,7 +21,7 @@ from jetbridge.pci.used import suspected
 
 CANCELLED = RESTORED
 
-_b, _c, _i, _images = tables.builds.c, tables.claims.c, tables.instances.c, tables.images.c
+_b, _c, _i, _images = tables.operations.c, tables.claims.c, tables.instances.c, tables.images.c
 
 
 def forget_claim(conn: Connection, claim: Claim) -> None:
@@ -103,7 +103,7 @@ def with_cancelled_build(conn: Connection, server_uuids: Collection[str]) -> fro
     """Return those of the servers, deleted or not, that may have been built after the backup and are not recovered yet."""
     query = (
         sa.select(_b.instance_uuid, _b.details)
-        .join_from(tables.builds, tables.instances, _i.uuid == _b.instance_uuid)
+        .join_from(tables.operations, tables.instances, _i.uuid == _b.instance_uuid)
         .where(_i.uuid.in_(list(server_uuids)), _i.launched_at.is_(None), IS_BUILD, _b.state == "failed")
     )
     rows = conn.execute(query) if server_uuids else ()

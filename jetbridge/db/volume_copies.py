@@ -6,11 +6,11 @@ import sqlalchemy as sa
 
 from jetbridge.db.codec import from_row, to_row
 from jetbridge.db.connection import Connection
-from jetbridge.db.tables import builds, volume_copies
+from jetbridge.db.tables import operations, volume_copies
 from jetbridge.model.operation import IN_PROGRESS, UNFINISHED
 from jetbridge.model.volume_copy import CopyRole, VolumeCopy
 
-_t, _b = volume_copies.c, builds.c
+_t, _b = volume_copies.c, operations.c
 
 
 def listing(conn: Connection, **equal: str | int) -> list[VolumeCopy]:

@@ -8,9 +8,9 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.batches import batches
-from jetbridge.db.tables import builds, wanted_servers
+from jetbridge.db.tables import operations, wanted_servers
 
-_t, _b = wanted_servers.c, builds.c
+_t, _b = wanted_servers.c, operations.c
 _CURRENT = sa.select(_t.instance_uuid, _t.event).where(_b.id == _t.operation_id, _b.state == "waiting")
 
 

@@ -17,13 +17,13 @@ from datetime import timedelta
 import sqlalchemy as sa
 
 from jetbridge.db import clock
-from jetbridge.db.tables import builds, imported_images, services
+from jetbridge.db.tables import imported_images, operations, services
 from jetbridge.service.allinone import AllInOne
 
 SERVICES: weakref.WeakSet[AllInOne] = weakref.WeakSet()
 """The running services of this process. They share its clock."""
 
-HEARTBEATS = (services.c.last_seen_up, builds.c.heartbeat, imported_images.c.heartbeat)
+HEARTBEATS = (services.c.last_seen_up, operations.c.heartbeat, imported_images.c.heartbeat)
 DRAIN_SECONDS = 0.5
 TASK_SECONDS = 60.0
 

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 import jetbridge
-from jetbridge.db.tables import builds
+from jetbridge.db.tables import operations
 from jetbridge.model.workflow import WORKFLOWS
 
 PACKAGE = Path(jetbridge.__file__).parent
@@ -74,7 +74,7 @@ def conditions(source, module):
         parts = [leaf for each in operands(node) for leaf in leaves(each)]
         if any(map(is_kind, parts)):
             values = [value_of(each, module) for each in parts]
-            if any(value is builds.c.kind or names_kinds(value) for value in values):
+            if any(value is operations.c.kind or names_kinds(value) for value in values):
                 lines.append(node.lineno)
         elif isinstance(node, ast.Constant) and re.search(
             r"(?s)\bbuilds\b.*\bkind (=|!=|IN|NOT|LIKE)", str(node.value)
@@ -92,7 +92,7 @@ def conditions(source, module):
         ("payload['kind'] in ['resize']", 1),
         ("match operation.kind:\n case 'drain': pass", 1),
         ("{'delete': 1}.get(operation.kind)", 1),
-        ("builds.c.kind.in_(kinds)", 1),
+        ("operations.c.kind.in_(kinds)", 1),
         ("one_of(_t.kind, kinds)", 1),
         ("\"SELECT 1 FROM builds WHERE kind = 'x'\"", 1),
         ("device.kind == 'vgpu'", 0),

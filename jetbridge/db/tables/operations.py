@@ -5,7 +5,7 @@ from sqlalchemy import BigInteger, Boolean, Column, Double, Index, Integer, Tabl
 from jetbridge.db.tables.base import metadata, timestamps
 from jetbridge.db.types import long_text, moment, short_text
 
-builds = Table(  # operations of every kind
+operations = Table(
     "builds",
     metadata,
     Column("id", Integer, primary_key=True),

@@ -75,13 +75,13 @@ def copy_to_previous_schema(source: Connection, target: Connection) -> None:
     for table in (
         tables.instances,
         tables.instance_extra,
-        tables.builds,
+        tables.operations,
         tables.instance_actions,
         tables.instance_actions_events,
     ):
         names = {column["name"] for column in sa.inspect(target).get_columns(table.name)} - {"id"}
         columns = [column for column in table.columns if column.name in names]
-        dropped = {"alternates": "[]"} if table is tables.builds else {}
+        dropped = {"alternates": "[]"} if table is tables.operations else {}
         old = sa.table(table.name, *(sa.column(each.name, each.type) for each in columns), *map(sa.column, dropped))
         for row in source.execute(sa.select(*columns).order_by(*table.primary_key)).mappings():
             target.execute(old.insert().values(**row, **dropped))

@@ -23,11 +23,20 @@ from jetbridge.conductor.manager import Conductor
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.overrides import apply_overrides
 from jetbridge.config.settings import Settings
-from jetbridge.db import actions, compute_nodes, faults, operations, pci_devices, request_specs, servers, services
+from jetbridge.db import (
+    actions,
+    compute_nodes,
+    faults,
+    operations,
+    pci_devices,
+    request_specs,
+    servers,
+    services,
+    tables,
+)
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.db.tables import builds
 from jetbridge.image.files import FolderImages
 from jetbridge.image.snapshots import Snapshots
 from jetbridge.image.store import ImageDirectory
@@ -163,7 +172,7 @@ class Harness:
         self.write(services.heartbeat, self.agents[host].host.owner, now=LONG_AGO)
 
     def age_operations(self) -> None:
-        self.database.write(lambda conn: conn.execute(builds.update().values(heartbeat=LONG_AGO)))
+        self.database.write(lambda conn: conn.execute(tables.operations.update().values(heartbeat=LONG_AGO)))
 
     def restart(self, host: str) -> None:
         """Start the host's agent in a new process."""

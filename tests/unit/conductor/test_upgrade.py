@@ -9,7 +9,7 @@ from alembic.migration import MigrationContext
 from alembic.operations import Operations
 
 from jetbridge.db.connection import Connection
-from jetbridge.db.tables import builds
+from jetbridge.db.tables import operations
 from jetbridge.errors import HypervisorError
 from jetbridge.steps.observer import Moment
 from tests.unit.conductor.harness import HOSTS, Harness, Killed
@@ -19,8 +19,10 @@ def upgrade(harness: Harness) -> None:
     """Reduce the operations to what the previous schema recorded, convert them, and restart all services."""
 
     def write(conn: Connection) -> None:
-        conn.execute(builds.delete().where((builds.c.state == "queued") | builds.c.kind.not_in(("build", "delete"))))
-        conn.execute(builds.update().values(details="{}"))
+        conn.execute(
+            operations.delete().where((operations.c.state == "queued") | operations.c.kind.not_in(("build", "delete")))
+        )
+        conn.execute(operations.update().values(details="{}"))
         conn.exec_driver_sql("ALTER TABLE builds ADD COLUMN alternates TEXT DEFAULT '[]'")  # that schema had it
         with Operations.context(MigrationContext.configure(conn)):
             import_module("jetbridge.db.migrations.versions.0031_workflows").upgrade()
@@ -48,7 +50,7 @@ def test_a_build_that_an_earlier_release_has_rolled_back_leaves_its_failed_host(
     harness.at("define", HypervisorError("the hypervisor is broken"))
     harness.at("find-host", Killed())
     server = harness.boot()
-    harness.database.write(lambda conn: conn.execute(builds.update().values(step="select-host", state="queued")))
+    harness.database.write(lambda conn: conn.execute(operations.update().values(step="select-host", state="queued")))
     harness.reconcile()
     harness.assert_runs(server)
     failed, working = harness.ran("claim")
