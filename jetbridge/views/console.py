@@ -17,7 +17,7 @@ class UserDataCheck(TypedDict):
     warning: str | None
 
 
-class ImageOwner(TypedDict):
+class ChoiceOwner(TypedDict):
     user: str
     """The person's name. It names the project too if that is not the caller's, or if no person is known."""
     is_own: bool
@@ -30,7 +30,7 @@ class ImageChoice(TypedDict):
     """The tiny image that ships with Jetbridge."""
     iso: bool
     hidden: bool
-    owner: ImageOwner | None
+    owner: ChoiceOwner | None
     """Null for a public image."""
 
 
@@ -47,6 +47,8 @@ class NetworkChoice(TypedDict):
     id: str
     name: str
     routed: bool
+    owner: ChoiceOwner | None
+    """Null for a shared network."""
 
 
 class NetworkChoices(TypedDict):

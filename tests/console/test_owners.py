@@ -60,6 +60,20 @@ def test_volumes_servers_and_images_of_one_name_are_told_apart(page, cloud):
     expect(images.last).to_have_text("mine of ann")
 
 
+def test_an_admin_sees_whose_a_network_is(page, cloud):
+    cloud.client.auth = ("admin", PASSWORD)
+    projects = cloud.client.get(f"{cloud.url}/jetbridge/v1/console/session").json()["projects"]
+    for project, name in projects.items():
+        network = {"name": f"{name}-lan", "project_id": project, "shared": False}
+        cloud.client.post(f"{cloud.url}/network/v2.0/networks", json={"network": network}).raise_for_status()
+    sign_in(page, cloud, "admin", "launch")
+    more_options(page)
+    menu = page.locator("select[name=network]")
+    expect(menu.locator("option").first).to_have_text("admin-lan")
+    expect(menu).to_contain_text("vision-lan of project vision")
+    expect(menu.locator("option:checked")).to_have_text("default")
+
+
 def test_a_key_pair_that_is_created_again_is_not_the_servers_key(page, cloud):
     def create_key():
         visit(page, cloud, "account")

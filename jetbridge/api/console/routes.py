@@ -42,6 +42,7 @@ from jetbridge.image.access import may_delete
 from jetbridge.image.store import TINY_ID
 from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, ImageStatus, Visibility
+from jetbridge.model.network import Network
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import Timer, has_limit
@@ -49,10 +50,11 @@ from jetbridge.network.ports import visible_networks
 from jetbridge.policy import engine as policy_engine
 from jetbridge.policy.rules import RULES
 from jetbridge.views.console import (
+    ChoiceOwner,
     DeletableImages,
     DeviceChoices,
     ImageChoices,
-    ImageOwner,
+    NetworkChoice,
     NetworkChoices,
     ReservableFlavors,
     ServerActivities,
@@ -162,7 +164,7 @@ def images(services: ServicesOf, context: ContextOf, names: NamesOf) -> ImageCho
     }
 
 
-def _image_owner(image: Image, context: RequestContext, names: Names) -> ImageOwner | None:
+def _image_owner(image: Image, context: RequestContext, names: Names) -> ChoiceOwner | None:
     if image.visibility is Visibility.PUBLIC:
         return None
     if not context.sees(image.owner):
@@ -176,10 +178,17 @@ def _image_owner(image: Image, context: RequestContext, names: Names) -> ImageOw
 
 
 @router.get("/networks", dependencies=[needs("get_network")], **returns(NetworkChoices))
-def networks(services: ServicesOf, context: ContextOf) -> NetworkChoices:
+def networks(services: ServicesOf, context: ContextOf, names: NamesOf) -> NetworkChoices:
     """List the ``networks`` that the launch form offers."""
     usable = (each for each in visible_networks(services.ports, context) if not each.external)
-    return {"networks": [{"id": each.id, "name": each.name, "routed": each.id == NETWORK_ID} for each in usable]}
+    return {"networks": [_network_choice(network, context, names) for network in usable]}
+
+
+def _network_choice(network: Network, context: RequestContext, names: Names) -> NetworkChoice:
+    project = names.projects.get(network.project_id, network.project_id)
+    owner: ChoiceOwner = {"user": f"project {project}", "is_own": network.project_id == context.project}
+    is_routed = network.id == NETWORK_ID
+    return {"id": network.id, "name": network.name, "routed": is_routed, "owner": None if network.shared else owner}
 
 
 class UserDataDraft(Body):

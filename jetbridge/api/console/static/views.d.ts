@@ -397,6 +397,11 @@ type ChannelView = {
   for_admins: boolean;
 };
 
+type ChoiceOwner = {
+  user: string;
+  is_own: boolean;
+};
+
 type ChoicesView = {
   extend: string | null;
   grow_disk: number | null;
@@ -1170,7 +1175,7 @@ type ImageChoice = {
   builtin: boolean;
   iso: boolean;
   hidden: boolean;
-  owner: ImageOwner | null;
+  owner: ChoiceOwner | null;
 };
 
 type ImageChoices = {
@@ -1180,11 +1185,6 @@ type ImageChoices = {
 type ImageName = {
   id: string;
   name: string | null;
-};
-
-type ImageOwner = {
-  user: string;
-  is_own: boolean;
 };
 
 type ImagePublication = {
@@ -1505,6 +1505,7 @@ type NetworkChoice = {
   id: string;
   name: string;
   routed: boolean;
+  owner: ChoiceOwner | null;
 };
 
 type NetworkChoices = {

@@ -1,9 +1,9 @@
 // Security groups and floating IPs, as several pages load and change them.
 
-import { get, send, session, url } from "../lib/api.js";
+import { CONSOLE, can, get, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { changeButton, checkbox } from "./forms.js";
-import { ownerWarnings } from "./owners.js";
+import { ownerWarnings, ownFirst } from "./owners.js";
 import { unlessChanged } from "./rechecks.js";
 
 export const NETWORK = "/network/v2.0";
@@ -18,6 +18,13 @@ export const FLOATING_IPS = `${NETWORK}/floatingips`;
  * @typedef {{id: string, device_id: string, fixed_ips: {ip_address: string}[], security_groups: string[],
  *   "binding:vif_details": {port_filter: boolean}}} Port
  */
+
+/** The networks that a new server can join. */
+export const loadNetworks = async () => (can("get_network") ? (await get(`${CONSOLE}/networks`)).networks : []);
+
+/** @param {NetworkChoice[]} networks */
+export const networkChoices = (networks) =>
+  ownFirst(networks.map((each) => ({ ...each, label: each.name || each.id })));
 
 /** @returns {Promise<Group[]>} */
 export const loadGroups = async (project_id = session.project_id) =>

@@ -2,11 +2,11 @@
 
 import { durationField, statedIn } from "../components/durations.js";
 import { fitBadge, flavorLimits, flavorSummary, loadCapacity, noFlavors } from "../components/flavors.js";
-import { byId, field, form, number, options, shownFor } from "../components/forms.js";
+import { field, form, number, options, shownFor } from "../components/forms.js";
 import { addImageButton, imageChoices, loadImages } from "../components/images.js";
 import { loadKeys } from "../components/keys.js";
 import { live } from "../components/live.js";
-import { chosenGroups, groupBoxes, loadGroups } from "../components/network.js";
+import { chosenGroups, groupBoxes, loadGroups, loadNetworks, networkChoices } from "../components/network.js";
 import { keepPassword, showPasswordOfAll } from "../components/passwords.js";
 import { loadRecipes, recipeFields, recipeProperties } from "../components/recipes.js";
 import { serversNamed } from "../components/servers.js";
@@ -38,6 +38,7 @@ const load = () =>
     loadKeys(),
     loadStorage(),
     session.embedded.routed ? loadGroups() : [],
+    loadNetworks(),
   ]);
 
 /** @param {Visit} visit */
@@ -54,8 +55,8 @@ export default function launchPage(visit) {
 }
 
 /** @param {Visit} visit @param {Awaited<ReturnType<typeof load>>} choices */
-function launchForm({ query, signal }, [offered, images, recipes, keys, storage, groups]) {
-  const { flavors, networks, defaults } = offered;
+function launchForm({ query, signal }, [offered, images, recipes, keys, storage, groups, networks]) {
+  const { flavors, defaults } = offered;
   if (!flavors.length) return card("Flavor", noFlavors());
   if (!images.length)
     return card(
@@ -114,7 +115,11 @@ function launchForm({ query, signal }, [offered, images, recipes, keys, storage,
   const verdict = h("div", { role: "status" });
   const login = loginFields(keys);
   const routed = networks.find((each) => each.routed);
-  const network = h("select", { name: "network" }, options([...byId(networks), ["", "No network"]], defaults.network));
+  const network = h(
+    "select",
+    { name: "network" },
+    options([...networkChoices(networks), ["", "No network"]], defaults.network),
+  );
   // A key or a password that the form makes up is never folded away.
   const hasNewSecret = login.isNew();
   const defaultsLine = h("span", "hint");

@@ -1,12 +1,13 @@
 // Exports a server to a file, creates a server from such a file, and shows the state of the nightly backup.
 
 import { flavorSummary, loadCapacity } from "../components/flavors.js";
-import { byId, changeButton, checkbox, field, message, select } from "../components/forms.js";
+import { changeButton, checkbox, field, message, select } from "../components/forms.js";
 import { loadKeys } from "../components/keys.js";
 import { live, messageOf } from "../components/live.js";
+import { loadNetworks, networkChoices } from "../components/network.js";
 import { ofOwner } from "../components/owners.js";
 import { badge, hint, link, notice } from "../components/ui.js";
-import { CONSOLE, can, get, OURS, search, send, url } from "../lib/api.js";
+import { can, get, OURS, search, send, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { near, size } from "../lib/format.js";
 import { href } from "../lib/route.js";
@@ -86,7 +87,7 @@ export function importButton() {
   const file = h("input", { type: "file", required: true, accept: ".tar" });
   const progress = h("progress", { hidden: true, "aria-label": "Upload" });
   async function fields() {
-    const [flavors, { networks }, keys] = await Promise.all([loadCapacity(), get(`${CONSOLE}/networks`), loadKeys()]);
+    const [flavors, networks, keys] = await Promise.all([loadCapacity(), loadNetworks(), loadKeys()]);
     const same = ["", "As in the export"];
     return [
       field("File", file, "A file that Export or jetbridge export wrote."),
@@ -95,7 +96,7 @@ export function importButton() {
         "Flavor",
         select("flavor", [same, ...flavors.map((each) => [each.id, `${each.name} (${flavorSummary(each)})`])]),
       ),
-      field("Network", select("network", [same, ...byId(networks)])),
+      field("Network", select("network", [same, ...networkChoices(networks)])),
       field("SSH key", select("key_name", [["", "Add no key"], ...keys.map(({ name }) => [name, name])])),
       progress,
     ];
