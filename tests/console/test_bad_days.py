@@ -119,6 +119,8 @@ def test_a_slow_dialog_does_not_open_over_a_later_one_and_a_new_job_is_asked_abo
     server = boot_as(cloud, "member", "vm")
     sign_in(page, cloud, "member", f"servers/{server}")
     button(page, "More actions").click()
+    cloud.client.put(f"/servers/{server}", json={"server": {"description": "drawn again"}}).raise_for_status()
+    expect(page.locator(".heading")).to_contain_text("drawn again")  # and the menu stays open
     slow = hold(page, "**/deletion")
     button(page, "Delete").click()
     slow()

@@ -32,7 +32,10 @@ type GuestState = Pick<
 >;
 /** What a server's page shows beyond the Compute API's view. */
 type ServerExtras = GuestState &
-  Pick<ServerDetail, "id" | "name" | "state" | "copy" | "progress" | "sentence" | "login" | "login_name" | "user" | "is_own">;
+  Pick<
+    ServerDetail,
+    "id" | "name" | "state" | "copy" | "progress" | "sentence" | "login" | "login_name" | "user" | "is_own"
+  >;
 
 type Server = Named & {
   status: string;

@@ -41,7 +41,7 @@ function nodes(child) {
 }
 
 /**
- * Replaces an element's content. The keyboard focus and open disclosures carry over to their successors.
+ * Replaces an element's content. The keyboard focus, open disclosures and an open menu carry over to their successors.
  * @param {Element} element @param {Child[]} children
  */
 export function fill(element, ...children) {
@@ -49,7 +49,9 @@ export function fill(element, ...children) {
   const key = (/** @type {Element} */ each) => each.getAttribute("href") ?? each.ariaLabel ?? each.textContent;
   const focused = controls().find((each) => each === document.activeElement);
   const open = [...element.querySelectorAll("details")].map((each) => each.open);
+  const menu = element.querySelector("[popover]:popover-open");
   element.replaceChildren(...nodes(children));
+  if (menu) document.getElementById(menu.id)?.showPopover();
   for (const [at, each] of element.querySelectorAll("details").entries()) each.open = open[at] ?? each.open;
   // Never fall back to a neighbouring control: it could be a different action.
   if (focused)
