@@ -41,6 +41,8 @@ def request_of(flavor: Flavor, aliases: AliasTable) -> RequestSpec:
     for key, value in specs.items():
         _check_key(key, value)
     stored = StoredFlavor(0, "", "", flavor.vcpus, flavor.memory_mb, root_gb=0, extra_specs=specs)
+    # First, because it limits the vCPUs that the next check lists.
+    topology = guest_topology(flavor.vcpus, flavor.memory_mb, specs, {})
     # These two refuse the values that a boot would refuse.
     guest_settings(stored, {})
     flavor_policy(specs, {})
@@ -48,7 +50,7 @@ def request_of(flavor: Flavor, aliases: AliasTable) -> RequestSpec:
     requests = requests_from_flavor(specs, {}, aliases, new_id)
     for request in requests:
         _check_alias(request)
-    return replace(spec, pci_requests=requests, numa_topology=guest_topology(flavor.vcpus, flavor.memory_mb, specs, {}))
+    return replace(spec, pci_requests=requests, numa_topology=topology)
 
 
 def _check_key(key: str, value: str) -> None:

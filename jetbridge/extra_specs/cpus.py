@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+
 from jetbridge.extra_specs.settings import GuestSettings
 from jetbridge.extra_specs.table import CPU_PARTS
 from jetbridge.numa.cpulist import parse_cpu_list
@@ -53,7 +55,7 @@ def _counts_of_image(settings: GuestSettings) -> dict[int, int | None]:
 
 def _allowed_shapes(settings: GuestSettings, vcpus: int, keys: list[str]) -> list[tuple[int, int, int]]:
     """Return the topologies that satisfy all ``keys``. A refusal names the first key that leaves none."""
-    divisors = [number for number in range(1, vcpus + 1) if vcpus % number == 0]
+    divisors = _divisors(vcpus)
     shapes = [
         (sockets, cores, vcpus // (sockets * cores))
         for sockets in divisors
@@ -70,6 +72,11 @@ def _allowed_shapes(settings: GuestSettings, vcpus: int, keys: list[str]) -> lis
             others = "".join(f" and the {settings.entries[other]}" for other in keys if other != name)
             raise settings.refusal(name, f"no topology fits it, {vcpus} vCPUs{others}. Change one of them")
     return shapes
+
+
+def _divisors(number: int) -> list[int]:
+    small = [each for each in range(1, math.isqrt(number) + 1) if number % each == 0]
+    return sorted({*small, *(number // each for each in small)})
 
 
 def realtime_cpus(settings: GuestSettings, vcpus: int) -> frozenset[int]:

@@ -277,6 +277,7 @@ def test_a_server_has_one_claim():
     assert host.claims["train"].devices == ()
 
 
-def test_a_billion_vcpus_are_refused_before_any_is_listed():
+@pytest.mark.parametrize("extra_specs", [{}, {"hw:cpu_sockets": "7"}])
+def test_a_billion_vcpus_are_refused_before_any_is_listed(extra_specs):
     with pytest.raises(JetbridgeError, match="vcpus=1000000000: a guest has 4096 at most"):
-        describe_host().fit(Flavor(10**9, 1024))
+        describe_host().fit(Flavor(10**9, 1024, extra_specs))
