@@ -5,14 +5,16 @@ The grammar is that of ``[pci]device_spec``, but the tags describe the kind of a
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 
+from jetbridge.accelerator.keys import KEYS, mistakes_of
 from jetbridge.errors import InvalidConfiguration, JetbridgeError
 from jetbridge.pci.device_spec import DeviceSpec, HostFacts, Report, parse_device_specs
-from jetbridge.pci.keys import SELECTORS, meant_key
-from jetbridge.pci.mistakes import address_mistakes, line_problem
+from jetbridge.pci.mistakes import Mistake, line_problem
 from jetbridge.pci.problem import Problem
 from jetbridge.placement.groups import ACCELERATOR_TRAIT
 from jetbridge.placement.names import is_resource_class, is_trait, trait_names
@@ -29,7 +31,6 @@ CLASS_OF_TYPE: Mapping[str, str] = {
 """The Accelerator API's device types, each with its default resource class."""
 
 MDEV_CLASS = "VGPU"
-_KEYS = ("type", "resource_class", "traits", "mdev_type", "mdev_count", "physical_network")
 _MDEV_TYPE = re.compile(r"[A-Za-z0-9_.-]{1,64}")
 _MAX_MDEVS = 256
 
@@ -40,6 +41,7 @@ class AcceleratorSpec:
 
     Without ``mdev_type``, guests get the functions themselves. With it, each function is the parent of ``mdev_count``
     mediated devices. ``physical_network`` is the network that the functions are cabled to, for ports.
+    A line with ``mistakes`` offers no further device.
     """
 
     selector: DeviceSpec
@@ -49,6 +51,7 @@ class AcceleratorSpec:
     mdev_type: str | None = None
     mdev_count: int = 0
     physical_network: str | None = None
+    mistakes: tuple[Mistake, ...] = ()
 
     @property
     def text(self) -> str:
@@ -57,9 +60,14 @@ class AcceleratorSpec:
 
     @property
     def problem(self) -> Problem | None:
-        """Why the line offers no further device: its address has a mistaken key. The parser refuses other such keys."""
-        mistake = next(address_mistakes(self.selector), None)
-        return mistake and line_problem(OPTION, self.selector, mistake)
+        """Why the line offers no further device."""
+        return line_problem(OPTION, self.selector, self.mistakes[0]) if self.mistakes else None
+
+    @property
+    def private_tags(self) -> list[str]:
+        """The unknown keys that are no mistakes. They have no effect."""
+        mistaken = {mistake.key for mistake in self.mistakes}
+        return [key for key in self.selector.tags if key not in KEYS and key not in mistaken]
 
     def traits_of(self, product_id: str) -> frozenset[str]:
         """Return a provider's traits: those of the line, the owner trait and the product trait."""
@@ -72,7 +80,7 @@ def parse_accelerator_specs(values: Sequence[str], facts: HostFacts) -> tuple[Ac
         selectors = parse_device_specs(values, facts, report_in_placement=True, option=OPTION)
     except JetbridgeError as error:
         raise InvalidConfiguration(error.cause, fix=error.fix) from None
-    return tuple(_spec(selector) for selector in selectors)
+    return tuple(_line(selector, facts) for selector in selectors)
 
 
 def first_match(specs: Sequence[AcceleratorSpec], report: Report) -> AcceleratorSpec | None:
@@ -80,9 +88,26 @@ def first_match(specs: Sequence[AcceleratorSpec], report: Report) -> Accelerator
     return next((spec for spec in specs if spec.selector.gives(report)), None)
 
 
-def _instead_of(unknown_key: str, value: str | None) -> str:
-    meant = meant_key(unknown_key, value)
-    return f"write {meant}" if meant in SELECTORS else f"use {', '.join(_KEYS)}, or one that selects functions"
+def _line(selector: DeviceSpec, facts: HostFacts) -> AcceleratorSpec:
+    """Read mistaken keys as they were meant, so that the handles and providers of guests stay as they are."""
+    mistakes = tuple(mistakes_of(selector, CLASS_OF_TYPE))
+    if not mistakes:
+        return _spec(selector)
+    written = json.loads(selector.text)
+    meant = {each.meant: written[each.key] for each in mistakes if each.meant and each.key in selector.tags}
+    line = meant | written
+    # A mistaken key's value may not suit the known key, so fall back to less of the line.
+    descriptive = {key: value for key, value in meant.items() if key in KEYS} | written
+    for attempt in (line, descriptive, written):
+        with suppress(JetbridgeError):
+            (corrected,) = parse_device_specs([json.dumps(attempt)], facts, report_in_placement=True)
+            spec = _spec(replace(corrected, position=selector.position, text=selector.text))
+            return replace(spec, mistakes=mistakes)
+    if not meant.keys() & set(KEYS):
+        return _spec(selector)  # raises: the invalid value has nothing to do with a mistaken key
+    device_type = (selector.tags.get("type") or "").upper()
+    device_type = device_type if device_type in CLASS_OF_TYPE else "GPU"
+    return AcceleratorSpec(selector, device_type, CLASS_OF_TYPE[device_type], frozenset(), mistakes=mistakes)
 
 
 def _spec(selector: DeviceSpec) -> AcceleratorSpec:
@@ -92,9 +117,6 @@ def _spec(selector: DeviceSpec) -> AcceleratorSpec:
         cause = f"Invalid {OPTION} config: {selector.text}: {key}={tags.get(key)!r}"
         return InvalidConfiguration(f"{cause}: {why}" if why else cause, fix=fix)
 
-    for key in tags:
-        if key not in _KEYS:
-            raise invalid_tag(key, _instead_of(key, tags[key]), "there is no such key")
     device_type = (tags.get("type") or "").upper()
     if device_type not in CLASS_OF_TYPE:
         raise invalid_tag("type", f"write one of {', '.join(CLASS_OF_TYPE)}")

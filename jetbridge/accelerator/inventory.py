@@ -43,16 +43,12 @@ def declared(
     provider.
     """
     by_card: dict[str, tuple[Accelerator, AcceleratorSpec]] = {}
-    by_address = {str(report["address"]): report for report in reports}
-    for address, report in sorted(by_address.items()):
-        spec = first_match(specs, report)
-        if spec is None:
-            continue
+    for address, report, spec in _matches(specs, reports):
         card = str(report.get("parent_addr") or address)
         handles = _handles(spec, address, new_id)
         if card in by_card:
             earlier, first_spec = by_card[card]
-            if _kind(spec) != _kind(first_spec):
+            if not spec.mistakes and _kind(spec) != _kind(first_spec):
                 raise InvalidConfiguration(
                     f"{spec.text} matches {address}, and {first_spec.text} another function of the same card {card}: the"
                     " functions of one card need the same type, class and traits, because they share a resource"
@@ -76,6 +72,13 @@ def declared(
         )
         by_card[card] = (accelerator, spec)
     return tuple(_without_pf_handle(accelerator) for accelerator, _ in by_card.values())
+
+
+def _matches(specs: Sequence[AcceleratorSpec], reports: Sequence[Report]) -> list[tuple[str, Report, AcceleratorSpec]]:
+    """Return the matched functions in address order. On each card, those of a correct line come first."""
+    by_address = {str(report["address"]): report for report in reports}
+    found = [(address, report, spec) for address, report in by_address.items() if (spec := first_match(specs, report))]
+    return sorted(found, key=lambda each: (each[1].get("parent_addr") or each[0], bool(each[2].mistakes), each[0]))
 
 
 def changes(known: Iterable[Accelerator], wanted: Iterable[Accelerator]) -> Changes:

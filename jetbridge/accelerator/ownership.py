@@ -7,9 +7,13 @@ from collections.abc import Mapping, Sequence
 from jetbridge.accelerator.device_spec import AcceleratorSpec, first_match
 from jetbridge.errors import InvalidConfiguration
 from jetbridge.pci.device_spec import DeviceSpec, Report
+from jetbridge.pci.mistakes import withheld_by_lines
 
 Claims = Mapping[str, str]
-"""Maps each function address that a configuration section exposes to the matching line, for messages."""
+"""Maps each function address that a configuration section exposes to the matching line, for messages.
+
+A line with a mistaken key exposes nothing. Its functions are withheld from every section, so they are no conflict.
+"""
 
 
 def check_one_owner(host: str, mechanisms: Sequence[Claims]) -> None:
@@ -27,13 +31,15 @@ def check_one_owner(host: str, mechanisms: Sequence[Claims]) -> None:
 
 def pci_claims(specs: Sequence[DeviceSpec], reports: Sequence[Report]) -> Claims:
     """Return the ``[pci]device_spec`` line that exposes each function, by address."""
+    withheld = withheld_by_lines(specs, reports)
     return {
         str(report["address"]): f"[pci]device_spec {spec.text}"
         for report in reports
-        if (spec := next((each for each in specs if each.gives(report)), None)) is not None
+        if report["address"] not in withheld and (spec := next((each for each in specs if each.gives(report)), None))
     }
 
 
 def accelerator_claims(specs: Sequence[AcceleratorSpec], reports: Sequence[Report]) -> Claims:
     """Return the ``[accelerator]device_spec`` line that exposes each function, by address."""
-    return {str(report["address"]): spec.text for report in reports if (spec := first_match(specs, report)) is not None}
+    matches = {str(report["address"]): first_match(specs, report) for report in reports}
+    return {address: spec.text for address, spec in matches.items() if spec and not spec.mistakes}

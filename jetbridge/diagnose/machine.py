@@ -23,7 +23,6 @@ from jetbridge.pci.device import PciDevice
 from jetbridge.pci.device_spec import DeviceSpec, parse_device_specs
 from jetbridge.pci.health import allowed_by
 from jetbridge.pci.lint import suspicious_keys
-from jetbridge.pci.mistakes import address_mistakes
 from jetbridge.pci.problem import Problem
 from jetbridge.pci.request import Alias
 from jetbridge.pci.sync import synchronise
@@ -182,9 +181,19 @@ class Machine:
         with self.checking("spec.invalid", location):
             specs = parse_accelerator_specs(self.settings.accelerator_device_spec, self.facts)
         for spec in specs:
-            for mistake in address_mistakes(spec.selector):
-                self._report_key(SpecLine(spec.selector, location), mistake.cause, mistake.fix, withholds=True)
+            line = SpecLine(spec.selector, self._locate_accelerator_line(spec.selector.position))
+            for mistake in spec.mistakes:
+                self._report_key(line, mistake.cause, mistake.fix, withholds=True)
+            for key in spec.private_tags:
+                cause = f"{key} is only a private tag, which has no effect on an accelerator"
+                self._report_key(line, cause, "remove it, or use traits", withholds=False)
         return specs
+
+    def _locate_accelerator_line(self, position: int) -> str:
+        """A value of the option can be a list of several lines."""
+        values = enumerate(self.settings.accelerator_device_spec)
+        indexes = [index for index, value in values for _ in parse_accelerator_specs([value], self.facts)]
+        return self.locate("accelerator", "device_spec", indexes[position - 1])
 
     @cached_property
     def assessment(self) -> Assessment:

@@ -30,6 +30,7 @@ _OTHER_NAMES = {
 _SHORT_NAMES = {"vendor": "vendor_id", "vid": "vendor_id"} | dict.fromkeys(("product", "device", "pid"), "product_id")
 """These stand for a known key only if their value is a PCI ID."""
 _PCI_ID = re.compile("(0x)?([0-9a-f]{4}:)?[0-9a-f]{4}")
+_PCI_CLASS = re.compile("(0x)?[01][0-9a-f]{3}([0-9a-f]{2})?")
 
 _EXCLUSION = re.compile(
     "(^|[_-])(exclude[sd]?|exclusions?|except|deny|denied|ignored?|skip|(black|block|deny|exclude)[_-]?list)($|[_-])",
@@ -59,9 +60,10 @@ def is_exclusion(name: str) -> bool:
     return _EXCLUSION.search(name) is not None
 
 
-def is_unsupported_restriction(key: str) -> bool:
+def is_unsupported_restriction(key: str, value: object) -> bool:
     """Return whether an unknown key is meant to narrow what a line selects."""
-    return is_exclusion(key) or _UNSUPPORTED_SELECTORS.fullmatch(_letters(key)) is not None
+    is_pci_class = _letters(key) == "class" and _PCI_CLASS.fullmatch(str(value).lower()) is not None
+    return is_pci_class or is_exclusion(key) or _UNSUPPORTED_SELECTORS.fullmatch(_letters(key)) is not None
 
 
 def _letters(key: str) -> str:

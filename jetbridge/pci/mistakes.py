@@ -33,15 +33,23 @@ class Mistake(NamedTuple):
 def mistakes_of(spec: DeviceSpec) -> Iterator[Mistake]:
     """Yield the line's mistaken keys. Its other unknown keys are private tags."""
     for key, value in spec.tags.items():
-        if key in KNOWN_TAGS:
-            continue
-        shown = key[:_MAX_KEY_SHOWN]
-        if meant := meant_key(key, value):
-            yield Mistake(key, meant, f"{shown} is not a known key, {meant} is", f"write {meant}")
-        elif is_unsupported_restriction(key):
-            fix = f"remove {shown}, and select only the devices for guests with product_id and address"
-            yield Mistake(key, None, f"{shown} does not restrict what device_spec selects", fix)
+        if key not in KNOWN_TAGS and (mistake := mistake_of(key, value)):
+            yield mistake
     yield from address_mistakes(spec)
+
+
+def mistake_of(unknown_key: str, value: str | None) -> Mistake | None:
+    if meant := meant_key(unknown_key, value):
+        return misspelt(unknown_key, meant)
+    if not is_unsupported_restriction(unknown_key, value):
+        return None
+    shown = unknown_key[:_MAX_KEY_SHOWN]
+    fix = f"remove {shown}, and select only the devices for guests with product_id and address"
+    return Mistake(unknown_key, None, f"{shown} does not restrict what device_spec selects", fix)
+
+
+def misspelt(key: str, meant: str) -> Mistake:
+    return Mistake(key, meant, f"{key[:_MAX_KEY_SHOWN]} is not a known key, {meant} is", f"write {meant}")
 
 
 def address_mistakes(spec: DeviceSpec) -> Iterator[Mistake]:

@@ -7,6 +7,7 @@ and no provider lies below another one (docs/concepts/placement.md#pci-devices).
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -20,6 +21,7 @@ from jetbridge.model.provider import Inventory, ObservedProvider, Provider
 from jetbridge.model.request_group import OWNER_TRAIT
 from jetbridge.pci.device import GONE, VIRTUAL, PciDevice
 from jetbridge.pci.device_spec import DeviceSpec, first_match
+from jetbridge.pci.mistakes import withheld_by_lines
 from jetbridge.pci.used import CLEANED, MARK, USED
 from jetbridge.placement.names import resource_class_name, trait_names
 
@@ -86,11 +88,12 @@ def pci_tree(
     observed = observed or {}
     drafts: dict[str, _Draft] = {}
     warnings: list[str] = []
-    for device in sorted(devices, key=lambda device: device.address):
-        if device.status in GONE:
-            continue
+    for device, is_withheld in _in_order(devices, specs):
         spec = first_match(specs, _as_report(device))
         if (device.pool_tags if spec is None else spec.tags).get("physical_network"):
+            continue
+        if spec and is_withheld:
+            _add_withheld(drafts, node, device, spec, observed)
             continue
         if spec is None and device.instance_uuid is None:
             warnings.append(
@@ -109,12 +112,11 @@ def pci_tree(
         else:
             _add(draft, device, spec)
     warnings += [warning for draft in drafts.values() if (warning := _mixed_pools_warning(draft))]
-    for name, provider in observed.items():
-        if provider.usage and all(draft.name != name for draft in drafts.values()):
-            warnings.append(
-                f"provider {name} stays although its device is gone: {_describe_consumers(provider)} still uses it"
-            )
-            drafts[name] = _Draft(name)
+    for name in _used_without_device(drafts.values(), observed):
+        warnings.append(
+            f"provider {name} stays although its device is gone: {_describe_consumers(observed[name])} still uses it"
+        )
+        drafts[name] = _Draft(name)
     providers = tuple(_provider(draft, observed.get(draft.name, ObservedProvider())) for draft in drafts.values())
     return PciTree(
         providers=providers,
@@ -128,6 +130,22 @@ def pci_tree(
         ),
         warnings=tuple(warnings),
     )
+
+
+def _in_order(devices: Iterable[PciDevice], specs: Sequence[DeviceSpec]) -> list[tuple[PciDevice, bool]]:
+    """Return the present devices by address, each with whether a line with a mistaken key withholds it.
+
+    Correct lines and servers decide what a provider offers, so withheld devices come last, and of them the free ones.
+    """
+    present = sorted((device for device in devices if device.status not in GONE), key=lambda device: device.address)
+    addresses = withheld_by_lines(specs, map(_as_report, present))
+    withheld = sorted((each for each in present if each.address in addresses), key=lambda each: not each.instance_uuid)
+    return [(each, False) for each in present if each.address not in addresses] + [(each, True) for each in withheld]
+
+
+def _used_without_device(drafts: Iterable[_Draft], observed: Mapping[str, ObservedProvider]) -> list[str]:
+    names = {draft.name for draft in drafts}
+    return [name for name, provider in observed.items() if provider.usage and name not in names]
 
 
 def _as_report(device: PciDevice) -> dict[str, Any]:
@@ -177,6 +195,23 @@ def _add(draft: _Draft, device: PciDevice, spec: DeviceSpec) -> None:
     draft.resource_class, draft.traits = resource_class, traits
     draft.devices.append(device)
     draft.reserved = _reserved(device) if one_time_use else None
+
+
+def _add_withheld(
+    drafts: dict[str, _Draft], node: str, device: PciDevice, spec: DeviceSpec, observed: Mapping[str, ObservedProvider]
+) -> None:
+    """Add a device of a line with a mistaken key. If the line conflicts with its provider, keep only a server's device."""
+    address = _provider_address(device)
+    draft = drafts.get(address) or _Draft(provider_name(node, address))
+    resource_class = resource_class_name(spec.tags.get("resource_class"), device.vendor_id, device.product_id)
+    other_classes = observed.get(draft.name, ObservedProvider()).usage.keys() - {resource_class}
+    if not other_classes and not draft.unmatched:
+        with suppress(PlacementPciException):
+            _add(draft, device, spec)
+    if device not in draft.devices and device.instance_uuid is not None:
+        draft.unmatched.append(device)
+    if draft.devices or draft.unmatched:
+        drafts[address] = draft
 
 
 def _check_sibling(draft: _Draft, device: PciDevice, resource_class: str, traits: frozenset[str]) -> None:

@@ -30,12 +30,14 @@ def read_survey(
     whole: Collection[str] = (),
     ignored_options: Sequence[str] = (),
     misconfigured: Mapping[str, Problem] | None = None,
+    mistaken: Mapping[str, Problem] | None = None,
 ) -> Survey:
     """Survey the functions that ``specs`` allow. Raises ``HypervisorError``.
 
     ``watched`` are further functions whose health matters, such as the parents of vGPUs. ``whole`` are the accelerators
     that guests get whole. ``cpu_nodes`` is the result of ``nearest_cpu_nodes``. ``ignored_options`` is
     ``Settings.ignored_restrictions``, and ``misconfigured`` are the functions that a mistake withholds from other kinds.
+    ``mistaken`` are withheld from every kind.
     """
     reports = {address: _with_locality(report, fabric.groups, cpu_nodes) for address, report in reports.items()}
     allowed = allowed_by(specs, reports)
@@ -47,6 +49,7 @@ def read_survey(
     withheld = {
         **{address: problem for address, problem in (misconfigured or {}).items() if address not in allowed},
         **withheld_by_options(ignored_options, ("[pci]",), allowed),
+        **(mistaken or {}),
         **withheld_by_lines(specs, reports.values()),
     }
     return Survey(host, reports, allowed, whole, states, fabric, usage, withheld)

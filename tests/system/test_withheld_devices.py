@@ -74,12 +74,33 @@ def test_a_line_with_a_mistaken_key_offers_no_further_device(launch, in_placemen
     assert outcome(cloud, cloud.boot(flavor)) == "ACTIVE"
 
 
+def test_a_mistaken_key_for_the_class_leaves_a_server_its_provider(launch):
+    def with_key(key):
+        alias = {"name": "GPU", "resource_class": "fast"}
+        pci = {"device_spec": [{**T4, key: "fast"}], "alias": [alias], "report_in_placement": True}
+        return fleet(host("h1", [gpu(1), gpu(2)]), pci=pci, filter_scheduler={"pci_in_placement": True})
+
+    cloud = launch(with_key("resource_class"))
+    guest = Guest.boot(cloud, ONE_GPU)
+    flavor = cloud.flavor("another", ONE_GPU)
+    cloud.stop()
+    cloud.write_fleet(with_key("resource-class"))
+    cloud.start()
+    assert outcome(cloud, cloud.boot(flavor)) == "ERROR"
+    check_unharmed(guest)
+    cloud.reload(with_key("resource_class"))
+    cloud.update_resources("h1")
+    assert outcome(cloud, cloud.boot(flavor)) == "ACTIVE"
+
+
 @pytest.mark.parametrize(
     ("first", "withheld"),
     [
         ({"vendor_id": "10de", "device_id": "20b5"}, {"0000:02:00.0"}),
         ({"vendor_id": "10de", "device_id": "20b5", "managed": "no"}, {"0000:01:00.0", "0000:02:00.0"}),
         ({"address": "0000:01:00.0", "manged": "no"}, {"0000:01:00.0"}),
+        ({"address": "0000:01:00.0", "class": "0x0302"}, {"0000:01:00.0"}),
+        ({"address": "0000:01:00.0", "class": "gold"}, set()),
         ({"address": "0000:01:00.0", "rack": "r7"}, set()),
     ],
 )
@@ -88,17 +109,60 @@ def test_a_correct_line_offers_its_devices_unless_the_mistaken_one_could_mean_ot
     assert problems(cloud).keys() == withheld
 
 
-def test_a_mistaken_address_withholds_accelerators_and_leaves_their_servers_alone(launch):
+@pytest.mark.parametrize(
+    ("keys", "cause"),
+    [
+        ({**T4, "address": {"buss": "01"}}, "key buss of address is ignored"),
+        ({"vendor_id": "10de", "device_id": "1eb8"}, "device_id is not a known key, product_id is"),
+        ({**T4, "exclude": "0000:02:00.0"}, "exclude does not restrict"),
+    ],
+)
+def test_a_mistaken_key_withholds_accelerators_and_leaves_their_servers_alone(launch, keys, cause):
     cloud = launch(fleet(accelerator_host("h1", gpu(1), gpu(2))))
     accelerators = Accelerators(cloud)
     accelerators.prepare()
     guest = Guest.boot(cloud, {"accel:device_profile": "one"})
-    line = {**T4, "address": {"buss": "01"}, "type": "GPU"}
-    cloud.reload(fleet(accelerator_host("h1", gpu(1), gpu(2), lines=[line])))
+    cloud.stop()
+    cloud.write_fleet(fleet(accelerator_host("h1", gpu(1), gpu(2), lines=[{**keys, "type": "GPU"}])))
+    cloud.start()
     cloud.update_resources("h1")
     assert outcome(cloud, accelerators.boot("one")) == "ERROR"
-    assert "key buss of address is ignored" in problems(cloud)["0000:02:00.0"]
+    assert cause in problems(cloud)["0000:02:00.0"]
+    assert [each.severity for each in lint_files([[]], cloud.fleet_file) if each.code == "spec.key"] == ["error"]
     check_unharmed(guest)
+
+
+@pytest.mark.parametrize("in_placement", [False, True])
+@pytest.mark.parametrize("section", ["pci", "accelerator"])
+def test_a_mistaken_line_that_reaches_the_cards_of_other_kinds_stops_nothing(launch, section, in_placement):
+    v100 = {"vendor_id": "10de", "product_id": "1db4"}
+    devices = [gpu(1), gpu(2), gpu(3, **v100), gpu(4, **v100), mdev_card(5) | {"product_id": "2235"}]
+    devices.append(gpu(6, **A100, pf=VFS))
+
+    def with_lines(**lines):
+        lines = {"pci": T4, "accelerator": v100} | lines
+        config = {
+            "pci": {"device_spec": [lines["pci"]], "report_in_placement": in_placement},
+            "accelerator": {"device_spec": [{**lines["accelerator"], "type": "GPU"}]},
+        }
+        placement = {"pci_in_placement": in_placement}
+        return fleet(host("h1", devices, config=config), filter_scheduler=placement, **vgpu_config("nvidia-55"))
+
+    cloud = launch(with_lines())
+    Accelerators(cloud).prepare()
+    kinds = [ONE_GPU, {"accel:device_profile": "one"}, {"resources:VGPU": "1"}]
+    guests = [Guest.boot(cloud, specs) for specs in kinds]
+    flavors = [cloud.flavor(f"kind-{index}", specs) for index, specs in enumerate(kinds)]
+    cloud.stop()
+    cloud.write_fleet(with_lines(**{section: {"vendor_id": "10de", "numa_node": "0"}}))
+    cloud.start()
+    cloud.update_resources("h1")
+    assert [outcome(cloud, cloud.boot(flavor)) for flavor in flavors[:2]] == ["ERROR", "ERROR"]
+    for guest in guests:
+        check_unharmed(guest)
+    cloud.reload(with_lines())
+    cloud.update_resources("h1")
+    assert [outcome(cloud, cloud.boot(flavor)) for flavor in flavors] == ["ACTIVE"] * 3
 
 
 @pytest.mark.parametrize(

@@ -90,6 +90,8 @@ class Scan:
     """The PCI functions that a kind other than PCI passthrough assigns as whole devices, such as accelerators."""
     misconfigured: Mapping[str, Problem] = field(default_factory=dict)
     """The functions that a mistake in the configuration withholds from those kinds."""
+    mistaken: Mapping[str, Problem] = field(default_factory=dict)
+    """The functions that a line with a mistaken key selects. They are withheld from every kind."""
     survey: Survey | None = None
     """The health check results for the functions in ``watched``."""
 

@@ -34,7 +34,7 @@ def test_a_line_may_offer_mediated_devices() -> None:
     [
         ({**T4}, "type=None"),
         ({**T4, "type": "TPU"}, "type='TPU'. Write one of GPU, FPGA"),
-        ({**T4, "type": "GPU", "class": "PGPU"}, "class='PGPU': there is no such key"),
+        ({**T4, "type": "TPU", "exclude": "0000:01:00.0"}, "type='TPU'"),
         ({**T4, "type": "GPU", "resource_class": "gpus"}, "resource_class='gpus'"),
         ({**T4, "type": "GPU", "mdev_type": "nvidia-55"}, "mdev_count=None"),
         ({**T4, "type": "GPU", "mdev_count": 2}, "mdev_type and mdev_count belong together"),
@@ -53,6 +53,44 @@ def test_invalid_line_error_names_the_key_and_value(line: dict[str, Any], messag
         parse_accelerator_specs([json.dumps(line)], NoFacts())
     assert message in refused.value.message
     assert "[pci]" not in refused.value.message
+
+
+@pytest.mark.parametrize(
+    ("keys", "meant"),
+    [
+        ({"device_id": "1eb8"}, "product_id"),
+        ({"device_id": ["1eb8", "20b5"]}, "product_id"),
+        ({"class": "PGPU"}, "resource_class"),
+        ({"class": "gpus"}, "resource_class"),
+        ({"class": "0x0302"}, None),
+        ({"trait": "fast"}, "traits"),
+        ({"physnet": "n1"}, "physical_network"),
+        ({"mdev_types": "nvidia-55", "mdev_count": 2}, "mdev_type"),
+        ({"vgpu": "nvidia-55"}, "mdev_type"),
+        ({"mdev_type": "nvidia-55", "max_instances": 2}, "mdev_count"),
+        ({"device_type": "type-PF"}, None),
+        ({"exclude": "0000:01:00.0"}, None),
+        ({"one_time_use": True}, None),
+        ({"manged": "no"}, None),
+    ],
+)
+def test_a_mistaken_key_gives_its_line_a_problem(keys: dict[str, Any], meant: str | None) -> None:
+    (spec,) = specs({"vendor_id": "10de", "type": "GPU", **keys})
+    assert [mistake.meant for mistake in spec.mistakes] == [meant]
+    assert spec.problem
+    assert spec.private_tags == []
+
+
+@pytest.mark.parametrize("key", ["typ", "tpye", "Type", "device_type"])
+def test_a_mistaken_key_is_read_as_it_was_meant(key: str) -> None:
+    (spec,) = specs({"vendor_id": "10ee", "device_id": "5004", key: "FPGA"})
+    assert (spec.selector.product_id, spec.resource_class) == ("5004", "FPGA")
+    assert [mistake.meant for mistake in spec.mistakes] == ["product_id", "type"]
+
+
+def test_other_keys_are_private_tags() -> None:
+    (spec,) = specs({**T4, "type": "GPU", "rack": "r7", "manager": "alice"})
+    assert (spec.problem, spec.private_tags) == (None, ["rack", "manager"])
 
 
 def test_function_exposed_by_two_sections_is_refused() -> None:

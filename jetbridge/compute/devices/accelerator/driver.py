@@ -70,10 +70,11 @@ class AcceleratorDriver(DeviceDriver, DiscoversDevices, HasProviders, ExchangesC
         misconfigured = {
             **{address: problem for address, problem in scan.misconfigured.items() if address not in matched},
             **withheld_by_options(self.host.settings.ignored_restrictions, ("[accelerator]",), matched),
-            **{address: spec.problem for address, spec in matched.items() if spec.problem},
         }
+        mistaken = {address: spec.problem for address, spec in matched.items() if spec.problem}
         watched = scan.watched.union(matched)
-        return replace(scan, watched=watched, whole=scan.whole | passed_through, misconfigured=misconfigured)
+        whole = scan.whole | passed_through
+        return replace(scan, watched=watched, whole=whole, misconfigured=misconfigured, mistaken=mistaken)
 
     def discover(self, node: ComputeNode, scan: Scan, *, starting: bool) -> None:
         host, reports = self.host, scan.reports or ()

@@ -80,6 +80,7 @@ def examine(host: AgentHost, scan: Scan) -> Scan:
         whole=scan.whole,
         ignored_options=host.settings.ignored_restrictions,
         misconfigured=scan.misconfigured,
+        mistaken=scan.mistaken,
     )
     return replace(scan, reports=list(survey.reports.values()), survey=survey)
 
