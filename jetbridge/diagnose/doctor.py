@@ -6,6 +6,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import replace
 
+from jetbridge.accelerator.device_spec import first_match
 from jetbridge.diagnose.drivers import check_drivers
 from jetbridge.diagnose.lint import lint
 from jetbridge.diagnose.machine import Machine
@@ -18,6 +19,7 @@ from jetbridge.findings import ERROR, INFO, WARNING
 from jetbridge.pci.assessment import is_for_compute
 from jetbridge.pci.health import ids_of
 from jetbridge.pci.iommu import Reports, companions_of
+from jetbridge.pci.mistakes import withheld_by_lines, withheld_by_options
 from jetbridge.pci.rom import ROM_FIX
 from jetbridge.reasons import counted, some
 from jetbridge.rpc import replies
@@ -56,13 +58,14 @@ def examine(configured: Machine, probe: Probe, folders: Folders | None = None) -
     findings = [each for each in lint([machine]) if each.severity is ERROR or not each.code.startswith(_NON_HOST_CODES)]
     findings += certificate_findings(machine.settings)
     findings += network_findings(machine.name, probe.network_problems)
+    withheld = _withheld(machine, reports)
     devices: list[DoctorDevice] = [
         {
             "address": report["address"],
             "ids": ids_of(report),
             "driver": report["driver"] or None,
             "iommu_group": report["iommu_group"] or None,
-            "deliverable": all(each.severity is not ERROR for each in concerns[report["address"]]),
+            "deliverable": report["address"] not in withheld,
         }
         for report in map(reports.__getitem__, concerns)
     ]
@@ -71,6 +74,21 @@ def examine(configured: Machine, probe: Probe, folders: Folders | None = None) -
         "checks": checks,
         "devices": devices,
         "findings": [each.to_message() for each in findings],
+    }
+
+
+def _withheld(machine: Machine, reports: Reports) -> set[str]:
+    """Return the functions that cannot serve a guest, or that a mistake in the configuration withholds."""
+    concerns, ignored = machine.assessment.concerns, machine.settings.ignored_restrictions
+    lines = {
+        address: line for address in concerns if (line := first_match(machine.accelerator_specs, reports[address]))
+    }
+    return {
+        *(address for address, found in concerns.items() if any(each.severity is ERROR for each in found)),
+        *withheld_by_lines(machine.specs, reports.values()),
+        *(address for address, line in lines.items() if line.mistakes),
+        *withheld_by_options(ignored, ("[pci]",), concerns.keys() - lines.keys()),
+        *withheld_by_options(ignored, ("[accelerator]",), lines),
     }
 
 

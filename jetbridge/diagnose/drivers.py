@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from jetbridge.accelerator.device_spec import first_match
 from jetbridge.diagnose.machine import Machine
 from jetbridge.findings import ERROR, WARNING
 from jetbridge.pci.binding import Intent, candidates, need_for_driver
@@ -31,13 +32,20 @@ def check_drivers(machine: Machine) -> None:
         is_intended = intent.has_cleaner or address in intent.needed_between_guests
         if is_intended or need_for_driver(address, facts, intent):
             continue
-        advice = "run `jetbridge bind` and reboot"
-        if facts.usage[address].boot_display:
-            advice = f"if the host can do without its display, run `jetbridge bind {address}` and reboot"
         machine.report(
             "device.vendor-driver",
             WARNING,
             f"{machine.name} {address}",
             f"{address} is on the driver {report['driver']}. Taking it from that driver for a guest can hang libvirt",
-            f'{advice}. If the host needs it between guests, add "managed": "yes" to its device_spec line',
+            _advice(machine, address),
         )
+
+
+def _advice(machine: Machine, address: str) -> str:
+    facts = machine.assessment.facts
+    advice = "run `jetbridge bind` and reboot"
+    if facts.usage[address].boot_display:
+        advice = f"if the host can do without its display, run `jetbridge bind {address}` and reboot"
+    if first_match(machine.accelerator_specs, facts.reports[address]):
+        return advice  # such a line has no key "managed"
+    return f'{advice}. If the host needs it between guests, add "managed": "yes" to its device_spec line'

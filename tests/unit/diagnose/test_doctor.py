@@ -32,6 +32,10 @@ def spec(**keys):
     return {"pci_device_spec": (json.dumps({"vendor_id": "10de", **keys}),)}
 
 
+def accelerator(**keys):
+    return {"accelerator_device_spec": (json.dumps({"vendor_id": "10de", "type": "GPU", **keys}),)}
+
+
 def problems(result):
     return {each["code"] for each in result["findings"] if each["severity"] != "info"}
 
@@ -57,6 +61,9 @@ def problems(result):
         ),
         ({f"{GPU}/boot_vga": "1"}, {}, "device.boot-display", ""),
         ({}, spec(managed="no"), "device.wrong-driver", "'deliverable': False"),
+        ({}, spec(device_id="1eb8"), "spec.key device.vendor-driver", "'deliverable': False"),
+        ({}, accelerator(numa_node="0"), "spec.key device.vendor-driver", "'deliverable': False"),
+        ({}, accelerator(), "device.vendor-driver", "run `jetbridge bind` and reboot'"),
         ({}, spec(live_migratable="no"), "host.version device.vendor-driver", "libvirt 9.0.0"),
         (
             {f"{GPU}/sriov_numvfs": "0", f"{GPU}/sriov_vf_device": "1eb9"},
