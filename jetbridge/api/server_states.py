@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 
 from jetbridge.api.server_sentences import down_hosts
 from jetbridge.db import lost_devices, queue
 from jetbridge.db.connection import Connection
+from jetbridge.db.servers import counts_by_state
 from jetbridge.model.server import Server
-from jetbridge.model.server_state import state_of
+from jetbridge.model.server_state import OF_VM_STATES, state_of
 from jetbridge.views.guests import GuestState
 from jetbridge.views.states import ServerStateName
 
@@ -28,3 +30,12 @@ def of_servers(
         )
         for server in servers
     }
+
+
+def counts(conn: Connection) -> dict[str, int]:
+    """Count the servers that wait, and the others by the word for their stored state."""
+    waiting = queue.waiting_by_vm_state(conn)
+    by_word: Counter[str] = Counter(waiting=sum(waiting.values()))
+    for vm_state, count in counts_by_state(conn).items():
+        by_word[OF_VM_STATES[vm_state.value]] += count - waiting.get(vm_state.value, 0)
+    return {word: count for word, count in sorted(by_word.items()) if count > 0}

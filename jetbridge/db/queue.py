@@ -221,9 +221,19 @@ def listing(conn: Connection, project_id: str | None = None) -> list[QueuedReque
 
 def waiting_among(conn: Connection, server_uuids: Sequence[str]) -> set[str]:
     """Return those of the servers whose request is in the queue, and has not had its turn."""
+    return {row.instance_uuid for row in LookupQuery(_waiting_servers(), _t.instance_uuid).among(conn, server_uuids)}
+
+
+def waiting_by_vm_state(conn: Connection) -> dict[str, int]:
+    """Count the servers that ``waiting_among`` would return."""
+    is_waiting = instances.c.uuid.in_(_waiting_servers()) & (instances.c.deleted == 0)
+    query = sa.select(instances.c.vm_state, sa.func.count()).where(is_waiting).group_by(instances.c.vm_state)
+    return dict(conn.execute(query).all())
+
+
+def _waiting_servers() -> sa.Select[Any]:
     has_no_turn = (_b.state == "waiting") | (_t.since.is_not(None) & _t.compute_node_id.is_(None))
-    query = sa.select(_t.instance_uuid).where(_IS_ACTIVE, has_no_turn)
-    return {row.instance_uuid for row in LookupQuery(query, _t.instance_uuid).among(conn, server_uuids)}
+    return sa.select(_t.instance_uuid).where(_IS_ACTIVE, has_no_turn)
 
 
 def requests_of(conn: Connection, server_uuids: Sequence[str]) -> list[QueuedRequest]:

@@ -149,7 +149,9 @@ class StatusView(TypedDict):
     flavor_problems: list[FindingView]
     """Flavors that cannot boot, or that cannot use all GPUs at once."""
     servers: dict[str, int]
-    """By state."""
+    """By `vm_state`."""
+    server_states: dict[str, int]
+    """The same servers in the words of `state`: those that wait, and the others by their `vm_state` alone."""
     unrecorded_disks: int
     """The servers' disks that the database does not know, as after a restore."""
     ssh_sessions: int

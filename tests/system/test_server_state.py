@@ -35,6 +35,8 @@ def test_the_api_the_console_and_the_commands_have_one_word(start, capsys):
     first, second = site.run(flavor, name="first"), site.join(flavor, name="second")
     check(first, "first", "running")
     check(second, "second", "waiting")
+    site.command_line("status")
+    assert "servers  running=1, waiting=1\n" in capsys.readouterr().out
     site.remove(second)
 
     site.set_service("h1", forced_down=True)

@@ -11,6 +11,7 @@ from operator import attrgetter
 from fastapi import APIRouter, Request
 
 from jetbridge import __version__
+from jetbridge.api import server_states
 from jetbridge.api.compute.server_views import timestamp
 from jetbridge.api.health.faults import RULES, Fault
 from jetbridge.api.health.problems import Health
@@ -66,6 +67,7 @@ def status(request: Request) -> StatusView:
             inventory.by_host(conn, survey.now, services.settings.service_down_time)
         )
         disks = space.summary(services, conn)
+        by_word = server_states.counts(conn)
         sending = channels.summary(conn)
         sessions = ssh_sessions.count(conn, survey.now)
     return {
@@ -106,6 +108,7 @@ def status(request: Request) -> StatusView:
         "idle_gpus": [each.view() for each in survey.idle_gpus.sentences.values()],
         "flavor_problems": survey.flavor_findings,
         "servers": {state.value: count for state, count in sorted(survey.server_counts.items())},
+        "server_states": by_word,
         "unrecorded_disks": survey.unrecorded_disks,
         "ssh_sessions": sessions,
         "filters": survey.filters,

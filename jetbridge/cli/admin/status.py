@@ -109,7 +109,7 @@ def _devices(report: StatusView) -> Iterator[str]:
 
 
 def _servers(report: StatusView) -> Iterator[str]:
-    yield f"servers  {cell(report['servers'])}"
+    yield f"servers  {cell(report.get('server_states', report['servers']))}"  # a service may await its restart
     if (sessions := report["ssh_sessions"]) is not None:
         yield f"ssh      a restart would end {counted(sessions, 'SSH session')}"
     for drain in report["drains"]:

@@ -2358,6 +2358,7 @@ type StatusView = {
   idle_gpus: SentenceView[];
   flavor_problems: FindingView[];
   servers: Record<string, number>;
+  server_states: Record<string, number>;
   unrecorded_disks: number;
   ssh_sessions: number;
   filters: FilterStatus | null;
