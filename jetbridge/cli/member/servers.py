@@ -106,11 +106,11 @@ def _task(server: ServerView) -> str | None:
 
 
 def _state(server: ServerView) -> str:
-    from jetbridge.model.server import FULL_DISK
-
     notes: dict[FootprintName, str] = {"disks_only": " (released)", "without_gpus": " (without GPUs)"}
     note = notes.get(server["footprint"], "")
-    return server["state"] + (" (host disk is full)" if server["fault"] == FULL_DISK else note)
+    if server["sentence"] and server["sentence"]["code"] == "stopped.full_disk":
+        note = " (host disk is full)"
+    return server["state"] + note
 
 
 @with_service
