@@ -19,6 +19,8 @@ from tests.conftest import DatabaseServers
 from tests.servers.rabbitmq import RabbitNode
 from tests.system.accelerators import Accelerators, accelerator_host
 from tests.system.cloud import T4, fleet, gpu, host
+from tests.system.moves import Guest
+from tests.system.queues import gpus
 from tests.system.races import boot_at_once, check_journals, delete_all
 from tests.system.separate import SeparateCloud
 
@@ -245,3 +247,14 @@ def test_accelerator_requests_are_released_after_an_outage_of_the_api(launch_sep
         cloud.delete(server)
         cloud.wait_gone(server)
     accelerators.check_nothing_left()
+
+
+@pytest.mark.timeout(600)
+def test_a_disk_moves_between_two_agents_through_their_relay(launch_separate: LaunchSeparate) -> None:
+    hosts = fleet(host("h1", [gpu(1)]), host("h2", [gpu(2)]))
+    guest = Guest.boot(launch_separate(hosts, Settings(migration_inbound_addr="127.0.0.1")), gpus(1))
+    old_disk = guest.disk
+    assert guest.do("migrate") == "VERIFY_RESIZE"
+    assert guest.do("confirmResize") == "ACTIVE"
+    assert (guest.running_on, guest.read()) == (["h2"], guest.id)
+    assert guest.disk != old_disk
