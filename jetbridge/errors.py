@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import Any, ClassVar, Self
 
 from jetbridge.sentences import Sentence
-from jetbridge.sentences.message import joined, worded
+from jetbridge.sentences.message import for_admins, form_of, from_form, joined, worded
 from jetbridge.sentences.prose import capitalized, closed
 from jetbridge.sentences.template import field_names
 
@@ -24,22 +24,31 @@ class JetbridgeError(Exception):
 
     template: ClassVar[str] = "An unknown error occurred."
     fix_template: ClassVar[str] = "{fix}"
+    is_fix_for_admins: ClassVar[bool] = False
     http_status: ClassVar[int] = 500
     sentence: Sentence | None = None
 
     def __init__(self, cause: str | None = None, *, fix: str = "", **facts: Any) -> None:
         self.facts = facts
         self.cause = self._filled(facts) if cause is None else cause
-        self.fix = self.fix_template.format(fix=fix, **facts) if cause is None else fix
+        self.fix = self._filled_fix(fix, facts) if cause is None else fix
         self.message = self.cause
         if self.fix:
-            gap = " " if closed(self.cause) == self.cause else ". "
-            self.message = joined(gap, [self.cause, capitalized(self.fix)])
+            # A capital would hide a host's name from the filter, so it comes after the wording.
+            self.message = joined(" ", [closed(self.cause), capitalized(from_form(form_of(self.fix)))])
         super().__init__(self.message)
 
     @classmethod
     def _filled(cls, facts: dict[str, Any]) -> str:
         return worded(cls.template, **{name: facts[name] for name in field_names(cls.template)})
+
+    @classmethod
+    def _filled_fix(cls, fix: str, facts: dict[str, Any]) -> str:
+        if cls.fix_template == JetbridgeError.fix_template:
+            return fix
+        values = {**facts, "fix": fix}
+        filled = worded(cls.fix_template, **{name: values[name] for name in field_names(cls.fix_template)})
+        return for_admins(filled) if cls.is_fix_for_admins else filled
 
     @classmethod
     def arrived(cls, cause: str, fix: str, facts: dict[str, Any]) -> Self:
@@ -294,6 +303,7 @@ class ProviderNotOurs(Conflict):
         " `openstack compute service delete` against Nova, which also deletes the providers. If no service owns the"
         " provider, delete its allocations and children before it: `openstack resource provider list --in-tree {uuid}`"
     )
+    is_fix_for_admins = True
 
 
 # --- scheduling, claims and builds ------------------------------------------------------------
@@ -480,6 +490,7 @@ class MessageTimeout(ServiceUnavailable):
 class UnknownDestination(ServiceUnavailable):
     template = "No service consumes {topic}: start it"
     fix_template = "`openstack compute service list` shows which services are up"
+    is_fix_for_admins = True
 
 
 # --- Placement --------------------------------------------------------------------------------

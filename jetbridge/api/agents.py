@@ -55,6 +55,12 @@ def raise_failure(call: Call, details: Details) -> None:
         raise error
 
 
+def read_for(call: Call, text: str) -> str:
+    """Return the caller's wording of a host's message."""
+    with call.services.database.read() as conn:
+        return reader_of(conn, call.context).read(text)
+
+
 def _word_for_caller(services: ApiServices, context: RequestContext, error: JetbridgeError) -> None:
     """Replace the error's message. The log gets what the caller may not read."""
     with services.database.read() as conn:

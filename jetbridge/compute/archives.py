@@ -27,6 +27,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.firmware import recorded, with_property
 from jetbridge.rpc import payloads, replies
 from jetbridge.rpc.bus import Handler
+from jetbridge.sentences.message import own
 from jetbridge.virt.exports import ExportRequest, VolumeSource
 
 logger = logging.getLogger(__name__)
@@ -149,7 +150,7 @@ def _locked_request(host: AgentHost, uuid: str, options: dict[str, Any]) -> Iter
 
 
 def _busy() -> Conflict:
-    return Conflict("The server is busy with an operation", fix="retry when that has ended").with_sentence(
+    return Conflict(own("The server is busy with an operation"), fix=own("retry when that has ended")).with_sentence(
         "refused.busy"
     )
 

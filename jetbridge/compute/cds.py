@@ -11,6 +11,7 @@ from jetbridge.errors import BuildAborted, Forbidden, Invalid, NotFound
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.sentences.message import own
 from jetbridge.virt.guest.cds import GuestCds, files_in, media_of
 from jetbridge.virt.storage import CD_FILE, OWN_ISO
 
@@ -57,7 +58,7 @@ def provide(host: AgentHost, context: RequestContext, claim: Claim) -> None:
 
 
 def _empty_drive(image_id: str) -> GuestWarning:
-    text = (
+    text = own(
         f"The CD drive for image {image_id} stays empty, because the image is gone or unusable. Eject or change the CD."
     )
     return GuestWarning(_EMPTY, text)

@@ -59,6 +59,7 @@ from jetbridge.model.load import reports_load
 from jetbridge.model.machine_type import family_of, nearest_offered
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares
+from jetbridge.sentences.message import own, worded
 from jetbridge.sentences.prose import closed
 from jetbridge.virt.capabilities import machine_types, parse_cpu_set
 from jetbridge.virt.config_drive import config_drive_files
@@ -240,7 +241,9 @@ def _deliver_to_guest(host: AgentHost, context: RequestContext, claim: Claim, dr
             raise Conflict("The host could not update the job on the server's config drive") from error
         if has_job or (has_addresses and not ran_before):
             raise
-        text = f"The guest was started without its new login: {closed(error.message)} Each start tries again."
+        text = worded(
+            "The guest was started without its new login: {error} Each start tries again.", error=closed(error.message)
+        )
         warnings.append(GuestWarning("login-not-delivered", text))
     if _has_pending_login(server):
         guest_warnings.record(host, context, claim, "login", warnings)
@@ -380,7 +383,7 @@ def _on_offered_machine(host: AgentHost, translation: Translation) -> Translatio
     wanted = translation.guest.machine
     if wanted == family_of(wanted) or (machine := nearest_offered(wanted, _machine_types(host))) == wanted:
         return translation
-    text = (
+    text = own(
         f"The host lacks the machine type {wanted}, so the guest has the host's version of {machine}. For new servers,"
         f" set the image's hw_machine_type or the flavor's hw:machine_type to {machine}."
     )

@@ -13,6 +13,7 @@ from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.claim import Claim
 from jetbridge.model.firmware import recorded
 from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.sentences.message import worded
 from jetbridge.sentences.prose import closed
 from jetbridge.virt.guest.definition import folder_of, has_tpm, nvram_of
 from jetbridge.virt.guest.firmware import firmware_of
@@ -116,9 +117,10 @@ def back_up(host: AgentHost, server_uuid: str) -> None:
         if (definition := _definition(host, server_uuid)) is not None:
             _copy(host, definition)
     except HypervisorError as error:
-        text = (
-            f"Could not copy the firmware state: {closed(error.message)} A backup or an evacuation would get an"
-            " older one. The host keeps trying."
+        text = worded(
+            "Could not copy the firmware state: {error} A backup or an evacuation would get an"
+            " older one. The host keeps trying.",
+            error=closed(error.message),
         )
         warnings.append(GuestWarning("firmware-not-copied", text))
     guest_warnings.record_for_server(host, server_uuid, "firmware-copy", warnings)

@@ -14,6 +14,7 @@ from jetbridge.db import guest_warnings
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.guest_warning import MAX_CHARACTERS, MAX_PER_TOPIC, GuestWarning
+from jetbridge.sentences.message import joined, styled
 
 logger = logging.getLogger(__name__)
 
@@ -86,7 +87,7 @@ def _bounded(warnings: Sequence[GuestWarning]) -> list[GuestWarning]:
     """Drop repetitions, and the characters that a database or a terminal would not take as text."""
 
     def printable(text: str) -> str:
-        return "".join(each if each.isprintable() else " " for each in text[:MAX_CHARACTERS])
+        return styled("printable", joined("", [text], MAX_CHARACTERS))
 
     unique = dict.fromkeys(each._replace(message=printable(each.message)) for each in warnings)
     return list(unique)[:MAX_PER_TOPIC]

@@ -5,11 +5,14 @@ from __future__ import annotations
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.numa.topology import GuestTopology, HostTopology
 from jetbridge.pci.guest_tree import Facts
+from jetbridge.sentences.message import own
 
 _SHARED_CPUS = GuestWarning(
     "dedicated-cpus-shared",
-    "The server has dedicated CPUs, but guests with shared CPUs run on them too."
-    " An administrator can set [compute]cpu_dedicated_set on its host.",
+    own(
+        "The server has dedicated CPUs, but guests with shared CPUs run on them too."
+        " An administrator can set [compute]cpu_dedicated_set on its host."
+    ),
     while_held=True,
 )
 
@@ -25,7 +28,7 @@ def warnings(topology: GuestTopology | None, host: HostTopology | None, devices:
 
 
 def _unknown_node(address: str) -> GuestWarning:
-    message = (
+    message = own(
         f"Device {address} has no NUMA node, and the server has a NUMA topology: they may be far apart."
         " If the host has several NUMA nodes, an administrator can check its firmware's NUMA settings."
     )

@@ -14,6 +14,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.login_offer import LoginOffer, LoginState, after_reading, describe
 from jetbridge.model.server import Server
+from jetbridge.sentences.message import own
 from jetbridge.virt.holders import RUNNING
 
 logger = logging.getLogger(__name__)
@@ -68,6 +69,6 @@ def _store(host: AgentHost, uuid: str, offer: LoginOffer) -> None:
         servers.set_login_offer(conn, uuid, offer)
         if offer.state is LoginState.APPLIED and offer.key is not None:
             servers.set_keypair(conn, uuid, offer.key)
-        actions.set_message(conn, uuid, offer.id, describe(offer, uuid))
+        actions.set_message(conn, uuid, offer.id, own(describe(offer, uuid)))
 
     host.database.write(write)

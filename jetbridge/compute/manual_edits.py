@@ -15,6 +15,7 @@ from jetbridge.errors import Conflict, DomainNotFound
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Server
+from jetbridge.sentences.message import worded
 from jetbridge.virt.guest import hostdevs_of, mdevs_of
 from jetbridge.virt.guest.manual import manual_edits
 from jetbridge.virt.guest.rescue import rescue_image_of
@@ -116,7 +117,9 @@ def report_losses(host: AgentHost, context: RequestContext, claim: Claim, ending
     lost, uuid = [change for change in _changes(host, claim) if change.scope <= ending], claim.server.uuid
     if not lost:
         return
-    text = f"Added by hand and not kept: {_names(lost)}. No file outside the guest folder was deleted."
+    text = worded(
+        "Added by hand and not kept: {lost}. No file outside the guest folder was deleted.", lost=_names(lost)
+    )
     logger.warning("Server %s: %s", uuid, text, extra=log_fields(context, uuid))
     host.database.write(
         lambda conn: actions.note(conn, uuid, context.request_id, EVENT, text, host=host.name, now=host.now())

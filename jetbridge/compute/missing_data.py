@@ -13,10 +13,11 @@ from jetbridge.model.backup import has_data
 from jetbridge.model.context import RequestContext
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.rpc import payloads, replies
+from jetbridge.sentences.message import own
 
 _DISKS_MISSING = GuestWarning(
     "disks-missing",
-    "Its disks are missing on its host, so it cannot start. Ask an administrator if they can be restored.",
+    own("Its disks are missing on its host, so it cannot start. Ask an administrator if they can be restored."),
 )
 
 

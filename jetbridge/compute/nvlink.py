@@ -13,10 +13,11 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.cuda import Nvlink
 from jetbridge.model.guest_warning import GuestWarning
-from jetbridge.model.nvlink_fit import ask_admin
+from jetbridge.model.nvlink_fit import ASK_ADMIN, ask_admin
 from jetbridge.pci import gpu_models
 from jetbridge.pci.iommu import Reports
 from jetbridge.pci.nvlink import splits_bridges, switched_gpus
+from jetbridge.sentences.message import for_admins, joined, own
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.usage import read_usage
 
@@ -72,11 +73,12 @@ def _warnings(host: AgentHost, claim: Claim, cards: set[str], reports: Reports) 
     if len(cards.intersection(switched_gpus(reports))) > 1:
         if link_to_switches(host, claim, cards, reports) is not Nvlink.OFF:
             return []
-        text = f"The server's GPUs run without NVLink, because it lacks their NVSwitches. {_SLOWER}"
-        return [GuestWarning(_CODE, f"{text} {ask_admin()}.", while_held=True)]
+        text = own(f"The server's GPUs run without NVLink, because it lacks their NVSwitches. {_SLOWER}")
+        advice = for_admins(f"{ask_admin()}.", f"{ASK_ADMIN}.")
+        return [GuestWarning(_CODE, joined(" ", [text, advice]), while_held=True)]
     if len(cards) < 2 or not splits_bridges(_bridges(host, cards)):
         return []
-    text = (
+    text = own(
         f"The server has GPUs whose NVLink leads to cards outside it. {_SLOWER} To get linked cards, run"
         " `jetbridge stop SERVER`, and start it when more GPUs are free."
     )

@@ -12,12 +12,13 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.model import kernel_panic
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.server import Server
+from jetbridge.sentences.message import own
 from jetbridge.steps import notice_events
 
 logger = logging.getLogger(__name__)
 
 _TOPIC = "panic"
-_WARNING = GuestWarning(kernel_panic.CODE, "The guest's kernel has panicked.")
+_WARNING = GuestWarning(kernel_panic.CODE, own("The guest's kernel has panicked."))
 
 
 def record_reading(host: AgentHost, server: Server, console: bytes) -> None:

@@ -10,6 +10,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.server import Server
 from jetbridge.model.space import GIB
+from jetbridge.sentences.message import worded
 from jetbridge.sentences.prose import closed
 
 _NOT_GROWN = "root-disk-not-grown"
@@ -41,7 +42,7 @@ def grow_before_start(host: AgentHost, context: RequestContext, server: Server) 
         try:
             host.connection.disks.grow(server.folder, server.flavor.root_gb)
         except HypervisorError as error:
-            text = f"The root disk keeps its size: {closed(error.message)} Each start tries again."
+            text = worded("The root disk keeps its size: {error} Each start tries again.", error=closed(error.message))
             guest_warnings.record_for_server(host, server.uuid, _NOT_GROWN, [GuestWarning(_NOT_GROWN, text)])
         else:
             guest_warnings.record_for_server(host, server.uuid, _NOT_GROWN, [])

@@ -15,6 +15,7 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.share import SHARE_HINT, Share, requested_shares, usable
 from jetbridge.model.user import stable_id
+from jetbridge.sentences.message import own
 from jetbridge.sentences.prose import with_fix
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.guest.spec import Filesystem
@@ -81,7 +82,7 @@ def before_start(host: AgentHost, context: RequestContext, claim: Claim) -> None
                 raise HypervisorError(operation="start_domain", host=host.name, reason="; ".join(problems))
             host.connection.shares.prepare()
     if withdrawn := _withdrawn(host, claim):
-        text = f"Started without the shares that its host no longer offers to the project: {', '.join(withdrawn)}."
+        text = own(f"Started without the shares that its host no longer offers to the project: {', '.join(withdrawn)}.")
         logger.warning("Server %s: %s", server.uuid, text, extra=log_fields(context, server.uuid))
         host.database.write(
             lambda conn: actions.note(

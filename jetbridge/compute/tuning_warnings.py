@@ -6,6 +6,7 @@ from jetbridge.compute import guest_warnings
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.host import AgentHost
 from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.sentences.message import worded
 
 _UNTUNED = "started-without-tuning"
 
@@ -20,8 +21,9 @@ def renew(host: AgentHost, view: HostView) -> None:
 
 
 def _warning(error: str) -> GuestWarning:
-    text = (
+    text = worded(
         "The guest may be slower, because it did not start with direct disk I/O and memory near its GPU, and runs"
-        f" without them. Each start tries again. If this stays, show an administrator the error: {error}"
+        " without them. Each start tries again. If this stays, show an administrator the error: {error}",
+        error=error,
     )
     return GuestWarning(_UNTUNED, text, while_held=True)

@@ -20,6 +20,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.disk import is_uuid
 from jetbridge.model.volume_copy import CopyRole, VolumeCopy, is_spare
 from jetbridge.rpc import payloads, replies
+from jetbridge.sentences.message import own
 from jetbridge.virt.volumes import InactiveFile
 from jetbridge.volume import moves
 
@@ -55,7 +56,7 @@ def handle_deactivate(host: AgentHost, context: RequestContext, payload: payload
         with host.hypervisor_span(context, "deactivate_volume", volume=volume_id):
             files.deactivate(volume_id, key)
         if version_text(files.version(volume_id, key)) != copy.version:
-            raise Conflict(f"Volume {volume_id} was written to during its move. Retry")
+            raise Conflict(own(f"Volume {volume_id} was written to during its move. Retry"))
     return {}
 
 

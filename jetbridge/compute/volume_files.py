@@ -20,6 +20,7 @@ from jetbridge.errors import Conflict, DomainNotFound, NotFound
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.volume import VolumeStatus
 from jetbridge.model.volume_copy import CopyRole
+from jetbridge.sentences.message import for_admins, own, worded
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.holders import RUNNING
 from jetbridge.virt.storage import HostPath
@@ -37,9 +38,9 @@ def path_of(host: AgentHost, volume_id: str) -> HostPath:
     with host.database.read() as conn:
         volume = volumes.find(conn, volume_id)
     if volume is None:
-        raise NotFound(f"Volume {volume_id} could not be found.")
+        raise NotFound(own(f"Volume {volume_id} could not be found."))
     if volume.host != host.name:
-        raise Conflict(f"{volume} is stored on another host.")
+        raise Conflict(own(f"{volume} is stored on another host."))
     if volume.folder_id is None:
         folder_id = prepare(host, volume)
         if host.connection.volumes.size_gb(volume_id) is None:
@@ -59,7 +60,10 @@ def require_file(host: AgentHost, volume: LocalVolume) -> HostPath:
     if host.connection.volumes.size_gb(volume.id) is not None or activate(host, volume.id):
         return path
     if host.connection.volumes.size_gb(volume.id) is None:  # the volume's move may have activated it meanwhile
-        raise Conflict(f"{volume} has no file at {path}. An administrator can find the cause with `jetbridge audit`.")
+        raise Conflict(
+            worded("{volume} has no file at {path}.", volume=own(str(volume)), path=path),
+            fix=for_admins("`jetbridge audit` finds the cause.", "tell an administrator."),
+        )
     return path
 
 

@@ -13,9 +13,11 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 
 from jetbridge.db.batches import LookupQuery
+from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import claims, guest_warnings
 from jetbridge.model.claim import Role
 from jetbridge.model.guest_warning import NOTED, GuestWarning
+from jetbridge.sentences.message import form_of, from_form
 
 _w, _c = guest_warnings.c, claims.c
 _IS_CURRENT = _c.role == Role.CURRENT.value
@@ -61,7 +63,7 @@ def current_claim(conn: Connection, host: str, server_uuid: str) -> str | None:
 def replace(conn: Connection, claim_uuid: str, topic: str, warnings: Sequence[GuestWarning]) -> None:
     conn.execute(guest_warnings.delete().where(_IN_CLAIM), {"claim": claim_uuid, "of_topic": topic})
     rows = [
-        {"claim_uuid": claim_uuid, "topic": topic, "position": position, **warning._asdict()}
+        {"claim_uuid": claim_uuid, "topic": topic, "position": position, **_columns(warning)}
         for position, warning in enumerate(warnings)
     ]
     if rows:
@@ -86,5 +88,10 @@ def _by_server(rows: Sequence[Any]) -> dict[str, list[GuestWarning]]:
     return found
 
 
+def _columns(warning: GuestWarning) -> dict[str, Any]:
+    return {**warning._asdict(), "form": canonical(form_of(warning.message))}
+
+
 def _warning(row: Any) -> GuestWarning:
-    return GuestWarning(row.code, row.message, row.while_held)
+    message = row.message if row.form is None else from_form(decoded(row.form))
+    return GuestWarning(row.code, message, row.while_held)

@@ -17,6 +17,7 @@ from jetbridge.db.connection import Connection, is_writer
 from jetbridge.db.tables import instances, volume_attachments, volumes
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.volume import Attachment, VolumeStatus
+from jetbridge.sentences.message import form_of, from_form
 
 _t, _a = volumes.c, volume_attachments.c
 _PLACED = LookupQuery(sa.select(_t.id).where(_t.host.is_not(None)), _t.id)
@@ -58,7 +59,7 @@ def all_without_metadata(conn: Connection, project_id: str | None = None) -> lis
 def _without_metadata(conn: Connection, condition: sa.ColumnElement[bool]) -> list[LocalVolume]:
     columns = [each for each in _t if each.name not in ("metadata", "image_metadata")]
     rows = conn.execute(sa.select(*columns).where(condition))
-    return [from_row(LocalVolume, row, metadata={}, image_metadata={}) for row in rows]
+    return [from_row(LocalVolume, row, metadata={}, image_metadata={}, fault=_fault(row)) for row in rows]
 
 
 def unattached_on(conn: Connection, host: str) -> set[str]:
@@ -136,11 +137,17 @@ def delete_attachment(conn: Connection, attachment_id: str) -> None:
 
 def _columns(volume: LocalVolume) -> dict[str, Any]:
     metadata, image = canonical(dict(volume.metadata)), canonical(dict(volume.image_metadata))
-    return to_row(volumes, volume, status=str(volume.status), metadata=metadata, image_metadata=image)
+    form = canonical(form_of(volume.fault)) if volume.fault else None
+    return to_row(volumes, volume, status=str(volume.status), metadata=metadata, image_metadata=image, fault_form=form)
 
 
 def volume_of(row: Row[Any]) -> LocalVolume:
-    return from_row(LocalVolume, row, metadata=decoded(row.metadata), image_metadata=decoded(row.image_metadata))
+    metadata, image = decoded(row.metadata), decoded(row.image_metadata)
+    return from_row(LocalVolume, row, metadata=metadata, image_metadata=image, fault=_fault(row))
+
+
+def _fault(row: Row[Any]) -> str | None:
+    return row.fault if row.fault_form is None else from_form(decoded(row.fault_form))
 
 
 def attachment_of(row: Row[Any]) -> Attachment:

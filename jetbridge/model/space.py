@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from jetbridge.sentences.message import own, worded
+
 MIB, GIB = 1024**2, 1024**3
+
 DEFAULT_RESERVE_PERCENT = 5
 MAX_DEFAULT_RESERVE = 5 * GIB
 
@@ -27,9 +30,13 @@ class Space:
         """Say why ``needed`` more bytes do not fit, or return None."""
         if needed <= self.free - self.reserve:
             return None
-        return (
-            f"it needs {size_text(needed)}, but {self.path} has {size_text(self.free)} free and keeps a reserve of"
-            f" {size_text(self.reserve)} ([jetbridge]min_free_disk_mb). Delete unused images or servers, then retry"
+        return worded(
+            "it needs {needed}, but {path} has {free} free and keeps a reserve of {reserve}"
+            " ([jetbridge]min_free_disk_mb). Delete unused images or servers, then retry",
+            needed=own(size_text(needed)),
+            path=self.path,
+            free=own(size_text(self.free)),
+            reserve=own(size_text(self.reserve)),
         )
 
     def __str__(self) -> str:

@@ -12,6 +12,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from jetbridge.model.guest_warning import NOTED, GuestWarning
+from jetbridge.sentences.message import own
 
 PREFIX = "jetbridge-xid:"
 TOPIC = "xid"
@@ -124,7 +125,7 @@ def warnings(found: Sequence[Xid], stored: Sequence[GuestWarning]) -> list[Guest
             f"The GPU's driver has logged an error ({_named(others)}), which may be the fault of the program, the driver"
             " or the card. If it returns with other programs, tell an administrator."
         )
-    return [*of_cards, *(GuestWarning(code, text) for code, text in texts.items())]
+    return [*of_cards, *(GuestWarning(code, own(text)) for code, text in texts.items())]
 
 
 def described(number: int) -> str:
@@ -142,8 +143,10 @@ def _card_warning(error: Xid) -> GuestWarning:
         return GuestWarning(NOTED, what)
     if error.number in NEEDS_RESET:
         advice = "It needs a reset: save your work, and restart the server. The driver can be the cause."
-        return GuestWarning(RESET_NEEDED, f"{what} {advice}")
-    return GuestWarning(CARD_ERROR, f"{what} The card is at fault, and your program is not. Check its latest results.")
+        return GuestWarning(RESET_NEEDED, own(f"{what} {advice}"))
+    return GuestWarning(
+        CARD_ERROR, own(f"{what} The card is at fault, and your program is not. Check its latest results.")
+    )
 
 
 def _named(numbers: set[int]) -> str:

@@ -11,7 +11,7 @@ from jetbridge.errors import Invalid, UnknownDestination
 from jetbridge.journey.spans import HopSpan, HopTracer
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import HopKind
-from jetbridge.sentences.message import worded
+from jetbridge.sentences.message import for_admins, worded
 
 _TRACED_KEYS = ("kind", "reason", "step")
 
@@ -34,11 +34,9 @@ def target_name(topic: str, server: str | None) -> str:
 def unserved(topic: str, server: str | None) -> UnknownDestination:
     """Return the error for a destination that no service has."""
     if topic == "compute" and server is not None:
-        template = (
-            "The compute agent of host {host} is not running, or not connected."
-            " See `jetbridge status`, and run `jetbridge doctor` on that host"
-        )
-        return UnknownDestination(worded(template, host=server))
+        cause = worded("The compute agent of host {host} is not running, or not connected.", host=server)
+        fix = for_admins("see `jetbridge status`, and run `jetbridge doctor` on that host", "tell an administrator")
+        return UnknownDestination(cause, fix=fix)
     return UnknownDestination(topic=target_name(topic, server))
 
 

@@ -11,7 +11,7 @@ from jetbridge.errors import Invalid, JetbridgeError
 from jetbridge.model.context import RequestContext
 from jetbridge.rpc.messages import plain_message
 from jetbridge.sentences import Sentence
-from jetbridge.sentences.message import Message, from_form
+from jetbridge.sentences.message import Message, form_of, from_form
 
 
 @dataclass(frozen=True)
@@ -55,8 +55,7 @@ def encode_error(error: JetbridgeError) -> dict[str, Any]:
     encoded: dict[str, Any] = {"code": error.code, "message": error.message, "facts": _plain_facts(error.facts)}
     if forms := {name: fact.form for name, fact in error.facts.items() if isinstance(fact, Message)}:
         encoded["forms"] = forms
-    if error.fix:
-        encoded |= {"cause": error.cause, "fix": error.fix}
+    encoded |= {"cause": form_of(error.cause), "fix": form_of(error.fix)}
     if error.sentence is not None:
         encoded["sentence"] = {"code": error.sentence.code, "fields": dict(error.sentence.fields)}
     return {"error": encoded}
@@ -75,7 +74,9 @@ def decode_error(encoded: Mapping[str, Any]) -> JetbridgeError:
     """Rebuild an error. A code that this version does not know becomes a plain ``JetbridgeError``."""
     error_class = _error_classes().get(str(encoded["code"]), JetbridgeError)
     facts = {**encoded["facts"], **{name: from_form(form) for name, form in encoded.get("forms", {}).items()}}
-    error = error_class.arrived(str(encoded.get("cause", encoded["message"])), str(encoded.get("fix", "")), facts)
+    cause = encoded.get("cause", encoded["message"])
+    fix = encoded.get("fix", "")
+    error = error_class.arrived(from_form(cause), from_form(fix), facts)
     if sentence := encoded.get("sentence"):
         error.sentence = Sentence(sentence["code"], sentence["fields"])
     return error

@@ -10,6 +10,7 @@ hosts and administrators' commands. Any string operation on a message gives such
 | ``own`` | Unchanged |
 | ``template``, ``fields`` | The field ``host`` is hidden, numbers and names are unchanged, and the others are forms |
 | ``admins``, ``members`` | One of the two forms |
+| ``style``, ``of`` | The form ``of``, with the punctuation or case of ``_STYLES`` |
 | ``parts``, ``separator``, ``limit`` | The parts that are neither empty nor repeated |
 """
 
@@ -35,6 +36,13 @@ _ADMIN_COMMAND = (
 )
 _IN_PARENTHESES = re.compile(rf" \([^()]*{_ADMIN_COMMAND}[^()]*\)")
 _CLAUSE = re.compile(r"(?<=[.;]) ")
+
+_STYLES: dict[str, Callable[[str], str]] = {
+    "closed": lambda text: text if text.endswith((".", "?")) else f"{text}.",
+    "unclosed": lambda text: text.removesuffix("."),
+    "capitalized": lambda text: text[:1].upper() + text[1:],
+    "printable": lambda text: "".join(letter if letter.isprintable() else " " for letter in text),
+}
 
 
 class Message(str):
@@ -65,6 +73,8 @@ class Reader:
             return str(form["template"]).format(**fields)
         if "admins" in form:
             return self._word(form["admins" if self.runs_admin_commands else "members"])
+        if "style" in form:
+            return _STYLES[form["style"]](self._word(form["of"]))
         text, limit = (
             str(form["separator"]).join(dict.fromkeys(filter(None, map(self._word, form["parts"])))),
             form["limit"],
@@ -120,6 +130,11 @@ def for_admins(text: str, otherwise: str = SEE_MORE) -> Message:
 
 def joined(separator: str, parts: Iterable[str], limit: int | None = None) -> Message:
     return from_form({"parts": [form_of(part) for part in parts], "separator": separator, "limit": limit})
+
+
+def styled(style: str, text: str) -> str:
+    """Return the text in one of the ``_STYLES``. A message keeps its fields."""
+    return from_form({"style": style, "of": text.form}) if isinstance(text, Message) else _STYLES[style](text)
 
 
 def _stored(value: object) -> object:

@@ -1,20 +1,22 @@
-"""Punctuation and case, for a text that becomes part of a longer one."""
+"""Punctuation and case, for a text that becomes part of a longer one. A message keeps its fields."""
 
 from __future__ import annotations
+
+from jetbridge.sentences.message import styled
 
 
 def closed(text: str) -> str:
     """Return the text with the end of a sentence."""
-    return text if text.endswith((".", "?")) else f"{text}."
+    return styled("closed", text)
 
 
 def unclosed(text: str) -> str:
     """Return the text without a final period."""
-    return text.removesuffix(".")
+    return styled("unclosed", text)
 
 
 def capitalized(text: str) -> str:
-    return text[:1].upper() + text[1:]
+    return styled("capitalized", text)
 
 
 def as_clause(sentence: str) -> str:

@@ -30,6 +30,7 @@ from jetbridge.model.waiting import is_preemptible
 from jetbridge.model.workflow import ACTIONS, storing
 from jetbridge.quota.checks import Quotas
 from jetbridge.rpc.bus import Bus
+from jetbridge.sentences.message import worded
 from jetbridge.steps import (
     admission,
     durations,
@@ -160,7 +161,7 @@ def requeue(quotas: Quotas, settings: Settings, run: StepRun) -> None:
                 wait_seconds=waiting.granted_seconds(conn, server.flavor, None, settings),
             )
         except (Conflict, OverQuota) as error:
-            message = f"Not returned to the queue. {error.message}"
+            message = worded("Not returned to the queue. {error}", error=error.message)
             actions.set_message(conn, server.uuid, run.context.request_id, message)
             durations.end_with_turn(conn, server)
             notice_events.not_requeued(conn, server, run.context.request_id)

@@ -21,6 +21,7 @@ from jetbridge.pci.survey import Records
 from jetbridge.quota import demand
 from jetbridge.reasons import some
 from jetbridge.sentences import Sentence
+from jetbridge.sentences.message import own
 from jetbridge.steps import turns
 from jetbridge.steps.runner import StepRun
 
@@ -118,5 +119,5 @@ def start_again(conn: Connection, run: StepRun, settings: Settings, now: datetim
     quota_usage.reserve(conn, server, request_id, demand.of_server(spec, quota_usage.device_kinds(conn)))
     said = Sentence.of(EXCHANGED, at=now)
     notices.add(conn, for_owner(server, Kind.DEVICE_LOST, said, now, request_id))
-    text = "A card of the server is missing or does not respond, so the server asks for an equal one."
+    text = own("A card of the server is missing or does not respond, so the server asks for an equal one.")
     actions.note(conn, server.uuid, request_id, EVENT, text, host=str(server.host), now=now)

@@ -11,6 +11,7 @@ from jetbridge.errors import Conflict
 from jetbridge.model.context import RequestContext
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.model.time_limit import Timer, format_duration, has_limit, limit_seconds
+from jetbridge.sentences.message import own
 from jetbridge.steps import notice_events
 from jetbridge.steps.stop_warnings import warn_of_time_limit
 
@@ -59,7 +60,7 @@ def store(conn: Connection, context: RequestContext, change: Change, now: dateti
     warn_of_time_limit(conn, server, now)
     notice_events.record_action(conn, context, server, "set_time_limit")
     text = f"set a time limit of {format_duration(seconds)}" if seconds else "removed the server's own time limit"
-    actions.set_message(conn, uuid, context.request_id, f"An administrator {text}.")
+    actions.set_message(conn, uuid, context.request_id, own(f"An administrator {text}."))
 
 
 def _replacing(old: Timer | None, server: Server, own_limit: int | None, now: datetime) -> Timer | None:

@@ -11,8 +11,10 @@ import jetbridge
 from jetbridge import errors
 from jetbridge.hostlink import wire as host_wire
 from jetbridge.rpc import wire as bus_wire
+from jetbridge.rpc.messages import unserved
 from jetbridge.scheduler.select import NO_LIMITS
 from jetbridge.sentences.message import ADMIN, Reader, for_admins, form_of, from_form, joined, own, worded
+from jetbridge.sentences.prose import capitalized, closed, unclosed
 
 ADMIN_COMMAND = re.compile(
     r"jetbridge (devices|hosts|journey|scan|vgpu)|openstack (resource provider|allocation candidate|compute service)"
@@ -65,6 +67,44 @@ def test_parts_are_joined_and_cut_after_they_are_worded():
 def test_an_error_keeps_its_fields_between_services(send):
     error = send(errors.HypervisorError(operation="start", host="on", reason="on is off"))
     assert member("on", "failed", "start").read(error.message) == "start failed on (hidden): (hidden) is off"
+
+
+def over_the_bus(error):
+    return bus_wire.decode_error(json.loads(json.dumps(bus_wire.encode_error(error)))["error"])
+
+
+def test_punctuation_and_case_keep_the_fields():
+    message = capitalized(closed(worded("it failed on {host}", host="h1")))
+    assert member("h1", "failed").read(message) == "It failed on (hidden)."
+    assert member("h1", "failed").read(unclosed(message)) == "It failed on (hidden)"
+
+
+@pytest.mark.parametrize(
+    ("error", "read"),
+    [
+        (errors.OverQuota(limits="GPUs"), "Quota exceeded for GPUs. Free some, or ask an admin to raise the limit."),
+        (errors.Conflict(own("It is busy"), fix=own("ask an admin")), "It is busy. Ask an admin"),
+        (errors.Conflict("No link", fix="secret needs a cable"), "No link. (hidden) needs a cable"),
+        (
+            errors.UnknownDestination(topic="scheduler"),
+            "No service consumes scheduler: start it. An administrator can see more",
+        ),
+        (
+            unserved("compute", "secret"),
+            "The compute agent of host (hidden) is not running, or not connected. Tell an administrator",
+        ),
+    ],
+)
+def test_an_errors_fix_is_whole_and_names_no_host(error, read):
+    for each in error, over_the_bus(error):
+        assert member("admin", "limit", "busy", "secret").read(each.message) == read
+
+
+def test_a_fix_with_an_admins_command_is_marked():
+    classes = [known for known in vars(errors).values() if isinstance(known, type) and hasattr(known, "template")]
+    assert [
+        known for known in classes if ADMIN_COMMAND.search(known.fix_template) and not known.is_fix_for_admins
+    ] == []
 
 
 def test_no_errors_template_has_an_admins_command():

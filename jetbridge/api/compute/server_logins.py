@@ -24,6 +24,7 @@ from jetbridge.model.image import Image
 from jetbridge.model.login_offer import KeyPair, describe, next_offer, rescue_advice
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import ACTIONS
+from jetbridge.sentences.message import own
 from jetbridge.steps import notice_events
 
 
@@ -88,7 +89,7 @@ def _offer(
         )
         servers.set_login_offer(conn, uuid, offer)
         notice_events.record_action(conn, context, server, action.transition.name)
-        actions.set_message(conn, uuid, request_id, describe(offer, uuid))
+        actions.set_message(conn, uuid, request_id, own(describe(offer, uuid)))
 
     call.services.database.write(write)
     return Response(status_code=202)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import ast
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from itertools import islice
 from typing import Any, Literal
@@ -12,6 +13,7 @@ from typing import Any, Literal
 from fastapi import Request
 
 from jetbridge.api.paging import MAX_LIMIT
+from jetbridge.api.readers import reader_of
 from jetbridge.db import volume_lists
 from jetbridge.db.engine import Database
 from jetbridge.db.paging import Direction, Page
@@ -21,7 +23,6 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.local_volume import VOLUME_TYPE, VOLUME_TYPE_ID
 from jetbridge.model.volume import Attachment, AttachmentStatus, Volume, VolumeSnapshot, VolumeStatus
 from jetbridge.policy import engine as policy_engine
-from jetbridge.sentences.message import Reader
 
 ZONE = "nova"
 HOST_RULE = "volume_extension:volume_host_attribute"
@@ -62,9 +63,15 @@ def _time(moment: datetime | None) -> str | None:
     return moment.isoformat(timespec="microseconds") if moment else None
 
 
-def _common(request: Request, item: Volume | VolumeSnapshot) -> View:
+def _worded(request: Request, fault: str) -> str:
+    """Word a fault for the caller. It may name any host, such as the source of a copy."""
     context: RequestContext = request.state.context
-    reader = Reader(policy_engine.allowed(context, HOST_RULE), context.is_admin, lambda: [item.host or ""])
+    with request.app.state.services.database.read() as conn:
+        reader = replace(reader_of(conn, context), sees_hosts=policy_engine.allowed(context, HOST_RULE))
+        return reader.read(fault)
+
+
+def _common(request: Request, item: Volume | VolumeSnapshot) -> View:
     return {
         "id": item.id,
         "name": item.name,
@@ -74,7 +81,7 @@ def _common(request: Request, item: Volume | VolumeSnapshot) -> View:
         "metadata": dict(item.metadata),
         "created_at": _time(item.created_at),
         "updated_at": _time(item.updated_at),
-        **({"fault": reader.read(item.fault)} if item.fault else {}),
+        **({"fault": _worded(request, item.fault)} if item.fault else {}),
     }
 
 

@@ -16,7 +16,7 @@ from jetbridge.extra_specs.buses import cd_bus
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.claim import Claim
 from jetbridge.model.refusals import advice_to_stop
-from jetbridge.sentences.prose import closed
+from jetbridge.sentences.message import own, worded
 from jetbridge.steps.runner import StepRun
 from jetbridge.virt.guest import cds as guest_cds
 from jetbridge.virt.guest import parse_domain
@@ -34,8 +34,12 @@ def grow_root_disk(host: AgentHost, run: StepRun) -> None:
     except JetbridgeError as error:
         advice = advice_to_stop(run.server, "Repeat the request, or stop and start the server.")
         raise Conflict(
-            f"The root disk now counts as {run.details.root_gb} GiB, but could not be grown yet:"
-            f" {closed(error.message)} {advice}"
+            worded(
+                "The root disk now counts as {size} GiB, but could not be grown yet: {error}",
+                size=run.details.root_gb,
+                error=error.message,
+            ),
+            fix=own(advice),
         ) from error
 
 

@@ -33,6 +33,7 @@ from jetbridge.model.claim import Claim, Role
 from jetbridge.model.guest_warning import UNDEFINED, GuestWarning
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import ImageRole
+from jetbridge.sentences.message import worded
 from jetbridge.sentences.prose import closed
 from jetbridge.steps.runner import Interrupted, StepRun
 from jetbridge.virt.holders import RUNNING
@@ -167,7 +168,9 @@ def keep_undefined(host: AgentHost, run: StepRun, claim: Claim, error: Jetbridge
     ownership.undefine_domain(host, run.context, claim.server.uuid)  # it would name the replaced folder
     lost_disks.write_server_note(host, claim)
     claims.activate(host, run.context, claim, host.drivers_of(claim))
-    text = f"The host could not define the restored guest: {closed(error.message)} Each start tries again."
+    text = worded(
+        "The host could not define the restored guest: {error} Each start tries again.", error=closed(error.message)
+    )
     guest_warnings.add_until_redefined(host, claim.server.uuid, GuestWarning(UNDEFINED, text))
 
 

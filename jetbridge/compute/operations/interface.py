@@ -46,6 +46,7 @@ from jetbridge.network.nics import NicRequest, check_mac, choose, nic_of, reques
 from jetbridge.pci.device import PciDevice
 from jetbridge.pci.flavor import flavor_policy
 from jetbridge.pci.port import ACCELERATOR_VNICS, VnicType
+from jetbridge.sentences.message import own, worded
 from jetbridge.sentences.prose import closed
 from jetbridge.steps.runner import StepRun
 from jetbridge.virt.guest import attached_xml
@@ -145,7 +146,10 @@ def claim_port(host: AgentHost, run: StepRun) -> None:
         )
     if chosen.port is not None and chosen.vnic_type in ACCELERATOR_VNICS:
         raise ForbiddenPortsWithAccelerator(
-            action="attach_interface", server=server.uuid, port=chosen.port.id, fix="create the server with the port"
+            action="attach_interface",
+            server=server.uuid,
+            port=chosen.port.id,
+            fix=own("create the server with the port"),
         )
     request = request_of(chosen, flavor_policy(claim.spec.flavor.extra_specs, claim.spec.image_properties), host.new_id)
     nic = replace(nic_of(chosen, mac_address(f"{server.uuid}-{host.new_id()}"), request), task="attach")
@@ -231,7 +235,9 @@ def remove_marked_nics(host: AgentHost, view: HostView) -> bool:
             try:
                 removed |= _remove_marked_nics_of(host, None, server)
             except JetbridgeError as error:
-                text = f"A NIC can't be detached yet: {closed(error.message)} The host keeps trying."
+                text = worded(
+                    "A NIC can't be detached yet: {error} The host keeps trying.", error=closed(error.message)
+                )
                 stuck[uuid] = [GuestWarning("nic-not-detached", text)]
     if view.servers:
         guest_warnings.record_for_host(host, "nic-detach", stuck)

@@ -15,6 +15,7 @@ from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.claim import Claim
 from jetbridge.model.mobility import MIN_MEASURED_BYTES
 from jetbridge.model.workflow import MOVE_EVENT
+from jetbridge.sentences.message import own
 from jetbridge.steps.runner import StepRun
 from jetbridge.virt.holders import RUNNING
 
@@ -84,5 +85,5 @@ def _note_new_addresses(host: AgentHost, run: StepRun, conn: Connection) -> None
         if before.get(nic.id) and nic.fixed_ips and nic.fixed_ips != before[nic.id]
     ]
     if changes:
-        text = f"The server moved to another host, and its address changed {' and '.join(changes)}."
+        text = own(f"The server moved to another host, and its address changed {' and '.join(changes)}.")
         actions.note(conn, run.server.uuid, run.context.request_id, ADDRESS_EVENT, text, host=host.name, now=host.now())

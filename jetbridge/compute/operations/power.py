@@ -39,6 +39,7 @@ from jetbridge.model.job import SHUTDOWN_SECONDS
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import storing
+from jetbridge.sentences.message import own, worded
 from jetbridge.sentences.prose import unclosed
 from jetbridge.steps import evictions, notice_events, turns, workflows
 from jetbridge.steps.runner import StepRun
@@ -129,7 +130,7 @@ def set_paused(host: AgentHost, run: StepRun, *, paused: bool) -> None:
                 raise
             # QEMU cannot continue after an internal error.
             fix = f"`openstack server reboot --hard {run.server.uuid}` restarts the guest, which loses its unsaved data"
-            raise HypervisorError(f"{error.message}. {fix}") from error
+            raise HypervisorError(error.message, fix=own(fix)) from error
 
 
 def soft_reboot(host: AgentHost, run: StepRun, waits: StopWaits) -> None:
@@ -145,12 +146,12 @@ def soft_reboot(host: AgentHost, run: StepRun, waits: StopWaits) -> None:
         seconds = _shutdown_seconds(host, server)
         try:
             complied = _request_shutdown(host, context, server.uuid, waits, seconds, run.check_cancelled)
-            failure = None if complied else f"The guest did not shut down within {seconds:g} s"
+            failure = None if complied else own(f"The guest did not shut down within {seconds:g} s")
         except HypervisorError as error:
-            failure = f"The guest could not be asked to shut down ({error.message})"
+            failure = worded("The guest could not be asked to shut down ({error})", error=error.message)
         ownership.destroy_domain(host, context, server.uuid)
         if failure:
-            text = f"{failure}, so it was powered off."
+            text = worded("{failure}, so it was powered off.", failure=failure)
             host.database.write(
                 lambda conn: actions.note(
                     conn, server.uuid, context.request_id, FORCED_REBOOT_EVENT, text, host=host.name, now=host.now()
@@ -197,7 +198,10 @@ def _warn_of_old_definition(
 ) -> None:
     """Add to the warnings about the previous definition, which hold again."""
     code, reason = "previous-definition", unclosed(error.message)
-    text = f"The server keeps its previous definition; the new one failed: {reason}. A hard reboot tries again."
+    text = worded(
+        "The server keeps its previous definition; the new one failed: {reason}. A hard reboot tries again.",
+        reason=reason,
+    )
     lasting = [each for each in before if each.code != code]
     guest_warnings.record(host, context, claim, guest_warnings.DEFINITION, [*lasting, GuestWarning(code, text)])
 
@@ -263,7 +267,7 @@ def check_definition(host: AgentHost, context: RequestContext, claim: Claim) -> 
 def _define_missing_domain(host: AgentHost, context: RequestContext, claim: Claim) -> None:
     server = claim.server
     define_from_claim(host, context, claim)
-    text = (
+    text = own(
         "The server's domain was gone from its host: it is defined again, without any changes that were made by hand."
     )
     guest_warnings.add_until_redefined(host, server.uuid, GuestWarning("defined-again", text))

@@ -17,6 +17,7 @@ from jetbridge.errors import Conflict, HypervisorError, JetbridgeError
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.space import GIB
 from jetbridge.model.volume import VolumeStatus
+from jetbridge.sentences.message import own, worded
 from jetbridge.steps.runner import Interrupted, StepRun
 
 
@@ -39,7 +40,7 @@ def _write(host: AgentHost, run: StepRun, volume: LocalVolume) -> None:
     if volume.source_id is not None:
         with host.database.read() as conn:
             if (origin := volumes.peek(conn, volume.source_id)) is None:
-                raise Conflict(f"Its source {volume.source_id} was deleted before it was copied")
+                raise Conflict(own(f"Its source {volume.source_id} was deleted before it was copied"))
         if origin.folder_id is not None and origin.host != host.name:
             volume_moves.create_from_snapshot(host, run, volume, origin, partial(_check_stopping, host))
             return
@@ -84,7 +85,7 @@ def upload(host: AgentHost, run: StepRun) -> None:
         if not host.image_files.has_data(run.context, image_id):
             _send(host, run, volume, image_id)
         elif not run.details.upload_started:
-            raise Conflict(f"Image {image_id} already has data that is not from this volume. Retry")
+            raise Conflict(own(f"Image {image_id} already has data that is not from this volume. Retry"))
     finally:
         with suppress(HypervisorError):  # it must not hide the upload's own result
             host.connection.volumes.clear_staging(volume.id)
@@ -94,7 +95,7 @@ def upload(host: AgentHost, run: StepRun) -> None:
 def _send(host: AgentHost, run: StepRun, volume: LocalVolume, image_id: str) -> None:
     volume_files.path_of(host, volume.id)
     if guest := volume_files.running_guest(host, volume.id):
-        raise Conflict(f"The guest of server {guest.uuid} has the volume open. Stop that server first")
+        raise Conflict(own(f"The guest of server {guest.uuid} has the volume open. Stop that server first"))
     disk_format = run.details.changes["disk_format"]
     if disk_format != "raw":
         _require_space(host, host.connection.volumes.allocated(volume.id))
@@ -119,7 +120,7 @@ def delete(host: AgentHost, run: StepRun) -> None:
         if volume.folder_id is not None:
             volume_files.require_folder(host)
             if guest := volume_files.running_guest(host, volume.id):
-                raise Conflict(f"{volume} is deleted once the guest of server {guest.uuid} no longer has it open.")
+                raise Conflict(own(f"{volume} is deleted once the guest of server {guest.uuid} no longer has it open."))
         host.connection.volumes.delete(volume.id)
     except JetbridgeError as error:
         fault = error.message
@@ -156,7 +157,7 @@ def _locked_volume(host: AgentHost, volume_id: str) -> Iterator[tuple[LocalVolum
 def _require_space(host: AgentHost, needed: int) -> None:
     kept_disks.make_room(host, needed, host.connection.volumes.facts().path)
     if refusal := host.connection.volumes.space(host.settings.min_free_disk_mb).refusal(needed):
-        raise Conflict(f"The copy does not fit: {refusal}")
+        raise Conflict(worded("The copy does not fit: {refusal}", refusal=refusal))
 
 
 def _update_row(conn: Connection, volume_id: str, **changes: Any) -> None:

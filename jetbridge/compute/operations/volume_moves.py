@@ -26,6 +26,7 @@ from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.volume_copy import CopyRole, VolumeCopy
 from jetbridge.model.workflow import Subject, storing
+from jetbridge.sentences.message import own, worded
 from jetbridge.steps import workflows
 from jetbridge.steps.runner import Interrupted, StepRun
 from jetbridge.virt.storage import Progress, Relay, Remote
@@ -175,7 +176,7 @@ def _request_of(run: StepRun, conn: Connection) -> Operation:
     """Return the operation that needs the volumes. Raises ``Conflict`` if that has ended."""
     request = run.operation if run.subject else operations.get(conn, int(run.details.parent or run.operation.id))
     if request.state not in IN_PROGRESS:
-        raise Conflict("The request that needed the volume has ended")
+        raise Conflict(own("The request that needed the volume has ended"))
     return request
 
 
@@ -216,7 +217,7 @@ def _take_over(host: AgentHost, run: StepRun, volume: LocalVolume, incoming: Vol
     if volume_copies.version_text(files.version(volume.id)) == incoming.version:  # the folder is shared
         return moves.Arrival(incoming, volume.folder_id, incoming.uuid)
     if incoming.version is None or (found := _file_with_data(host, incoming)) is None:
-        raise Conflict(f"The copy of {str(volume).lower()} is missing or outdated. Retry")
+        raise Conflict(own(f"The copy of {str(volume).lower()} is missing or outdated. Retry"))
     deactivate = partial(_ask, host, run, volume, "deactivate_volume", copy_uuid=incoming.uuid)
     peers.retry_after_lost_link(host, run.context, volume.host, deactivate)
     return moves.Arrival(incoming, files.initialise(), *found)
@@ -248,7 +249,9 @@ def bring_back(host: AgentHost, run: StepRun) -> None:
         volume_copies.tidy(host)
         if run.details.action != states.REVERT.name or run.details.error is not None or not _are_away(host, run):
             raise
-        reason = f"The revert was given up, because the server's volumes could not return: {error_text(error)}"
+        reason = worded(
+            "The revert was given up, because the server's volumes could not return: {error}", error=error_text(error)
+        )
         host.database.write(
             partial(run.complete, following="spawn", update=storing(error=reason, error_code=error.code))
         )

@@ -30,6 +30,7 @@ from jetbridge.model.workflow import DECISIONS, FAIL, MOVE_EVENT, UNCHANGED, WOR
 from jetbridge.model.workflow.common import FIND_HOST
 from jetbridge.model.workflow.released import CLAIM_DISK_SPACE
 from jetbridge.pci.start_failures import MAX_ERROR_LENGTH, FailedStart
+from jetbridge.sentences.message import joined, own, worded
 from jetbridge.steps import turns, waiting
 from jetbridge.steps.runner import Runner, StepRun
 
@@ -217,7 +218,7 @@ def _record_outcome(conn: Connection, run: StepRun, search: HostSearch) -> None:
     if server.footprint is Footprint.FULL and details.start_guest:
         host_failures.forget(conn, server.host)
     elif details.without_gpus and run.current is not None and small_size.is_small(run.current.spec):
-        text = small_size.notice(run.current.spec)
+        text = own(small_size.notice(run.current.spec))
         actions.note(conn, server.uuid, run.context.request_id, SMALL_EVENT, text, host=server.host, now=utcnow())
 
 
@@ -227,8 +228,8 @@ def _fault_of_target(details: Details) -> str | None:
         return None
     starts = (from_json(FailedStart, each) for each in details.failed_starts)
     cards = sorted({card for each in starts if each.host == details.target_host for card in each.likely})
-    error = str(details.error)[:MAX_ERROR_LENGTH]
-    return f"{error}. Cards tried: {', '.join(cards)}" if cards else error
+    error = joined("", [details.error or ""], MAX_ERROR_LENGTH)
+    return worded("{error}. Cards tried: {cards}", error=error, cards=", ".join(cards)) if cards else error
 
 
 def _is_hypervisor_error(details: Details) -> bool:

@@ -22,6 +22,7 @@ from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.operation import IN_PROGRESS, Operation
 from jetbridge.model.volume import Volume, VolumeStatus
 from jetbridge.model.workflow import UNCHANGED, storing
+from jetbridge.sentences.message import own, worded
 from jetbridge.steps import gate
 from jetbridge.steps.runner import Interrupted, StepRun
 from jetbridge.volume import moves
@@ -57,7 +58,8 @@ class VolumeSteps:
         run.notes |= storing(failure="aborted")
         created = [self._create(run, device) for device in run.server.attached_volumes if device.source]
         if failed := next((each for each in created if each.status.startswith(VolumeStatus.ERROR)), None):
-            raise Conflict(f"Volume {failed.id} could not be created: {failed.fault or 'its status is error'}")
+            fault = failed.fault or own("its status is error")
+            raise Conflict(worded("Volume {id} could not be created: {fault}", id=failed.id, fault=fault))
         unready = [each for each in created if each.status in (VolumeStatus.CREATING, "downloading")]
         waited = (utcnow() - min(each.created_at or run.server.created_at for each in created)).total_seconds()
         if unready and waited > CREATE_SECONDS:

@@ -14,4 +14,5 @@ guest_warnings = Table(
     Column("code", short_text(64), nullable=False),
     Column("message", long_text(), nullable=False),
     Column("while_held", Boolean, nullable=False),
+    Column("form", long_text()),  # of the message; None if an earlier release stored it
 )

@@ -27,6 +27,7 @@ volumes = Table(
     Column("from_snapshot", Boolean, nullable=False),
     Column("has_new_efi_loader", Boolean, nullable=False, server_default=false()),  # and no server has booted it
     Column("fault", long_text()),
+    Column("fault_form", long_text()),  # None if an earlier release stored the fault
     *timestamps(),
     Index("ix_volumes_created", "created_at", "id"),
     Index("ix_volumes_project_created", "project_id", "created_at", "id"),

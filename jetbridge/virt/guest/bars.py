@@ -11,6 +11,7 @@ from jetbridge.model.hardware_version import ORIGINAL
 from jetbridge.model.host_platform import HostPlatform
 from jetbridge.model.unmapped_bars import unmapped_bars, upgrade_advice
 from jetbridge.pci.guest_tree import Facts
+from jetbridge.sentences.message import own
 from jetbridge.sentences.prose import capitalized
 from jetbridge.virt.guest.spec import GuestAddress, GuestSpec
 
@@ -27,7 +28,7 @@ class DeviceProblem(NamedTuple):
     @property
     def warning(self) -> GuestWarning:
         message = f"{capitalized(self.cause)}. To fix this, {self.fix}."
-        return GuestWarning(self.code, message, while_held=True)
+        return GuestWarning(self.code, own(message), while_held=True)
 
 
 def device_problems(guest: GuestSpec, facts: Facts, host: HostPlatform, qemu_version: int) -> Iterator[DeviceProblem]:

@@ -10,6 +10,7 @@ from jetbridge.model.cuda import Generation, generation_of
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.pci.gpu_models import NVIDIA
 from jetbridge.pci.guest_tree import DeviceFacts, Facts
+from jetbridge.sentences.message import own
 from jetbridge.virt.guest.spec import DeviceOverride, GuestSpec
 
 QEMU_FOR_TURING = 8_001_000
@@ -64,4 +65,4 @@ def _with_cliques(guest: GuestSpec, cliques: list[list[str]]) -> GuestSpec:
 
 
 def _warning(text: str) -> GuestWarning:
-    return GuestWarning("no-peer-access", text, while_held=True)
+    return GuestWarning("no-peer-access", own(text), while_held=True)

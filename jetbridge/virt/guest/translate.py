@@ -17,6 +17,7 @@ from jetbridge.model.peer_access import PEER_KEY
 from jetbridge.model.server import Server
 from jetbridge.numa.topology import GuestTopology, HostTopology
 from jetbridge.pci.guest_tree import Facts, separated_for_atomics
+from jetbridge.sentences.message import own
 from jetbridge.virt.guest.bars import device_problems, machine_of
 from jetbridge.virt.guest.cds import NO_DRIVES, GuestCds
 from jetbridge.virt.guest.disks import disk_controllers, disks
@@ -193,11 +194,11 @@ def _warnings(
     guest: GuestSpec, devices: GuestDevices, settings: GuestSettings, options: GuestOptions
 ) -> Iterator[GuestWarning]:
     for text in devices.warnings:
-        yield GuestWarning("device-left-out", text, while_held=True)
+        yield GuestWarning("device-left-out", own(text), while_held=True)
     for problem in device_problems(guest, devices.facts, options.platform, options.qemu_version):
         yield problem.warning
     for text in settings.warnings:
-        yield GuestWarning("setting-ignored", text)
+        yield GuestWarning("setting-ignored", own(text))
 
 
 def _laid_out(

@@ -2,6 +2,7 @@
 
 import sqlite3
 from contextlib import closing
+from types import SimpleNamespace
 
 import pytest
 
@@ -11,6 +12,7 @@ from jetbridge.db.engine import Database
 from jetbridge.model.context import RequestContext
 from tests.system.cloud import T4_ALIAS, fleet, gpu, host, running
 from tests.system.releases import FIRST
+from tests.system.volumes import Volume
 from tests.unit.api.app import PasswordFile
 
 ADMIN, MEMBER = ("admin", "pw"), ("member", "pw")
@@ -158,3 +160,47 @@ def test_a_recorded_releases_fault_is_migrated(tmp_path, restored):
             fault = visible_faults(conn, member, [servers.get(conn, uuid, deleted_too=True)])[uuid]
     assert fault.message.endswith("fetch_disk failed on (hidden): No space left on device (step transfer-disks)")
     assert fault.failure == ("failed.restore" if restored else None)
+
+
+def member_cloud(folder, *hosts):
+    accounts = PasswordFile(folder / "users")
+    accounts.add(*ADMIN, "admin", "admin")
+    accounts.add(*MEMBER, "a100", "member")
+    return running(folder, fleet(*hosts), accounts.settings)
+
+
+def test_warnings_notes_and_volume_faults_are_whole(tmp_path):
+    broken = {"fail": {call: {"error": "secret is broken"} for call in ("start_tuned", "shutdown_domain")}}
+    others = [host(word, [], memory_mb=512, disk_gb=1) for word in ("guest", "failed", "file")]
+    with member_cloud(tmp_path, host("secret", [gpu(0x10)], simulate=broken), *others) as cloud:
+        cloud.client.auth = ADMIN
+        cloud.flavor("gpu", {"pci_passthrough:alias": "GPU:1"}, id="gpu")
+        cloud.client.auth = MEMBER
+        server = boot(cloud, "gpu", "ACTIVE")
+        cloud.update_resources("secret")
+        (warning,) = ours(cloud, f"servers/{server}").json()["server"]["guest_warnings"]
+        assert warning["message"].startswith("The guest may be slower")
+        assert warning["message"].endswith("(hidden) is broken")
+
+        cloud.act(server, "reboot", {"type": "SOFT"})
+        actions = f"/servers/{server}/os-instance-actions"
+        cloud.until(lambda: "powered off" in cloud.client.get(actions).text, "the reboot is noted")
+        note = cloud.client.get(actions).json()["instanceActions"][0]["message"]
+        assert note.startswith("The guest could not be asked to shut down (shutdown_domain failed on (hidden): ")
+        cloud.wait(server, "ACTIVE")
+
+        source = Volume.create(cloud)
+        source.attach(SimpleNamespace(id=server)).raise_for_status()
+        source.wait("in-use").detach(SimpleNamespace(id=server))
+        source.wait("available").file.unlink()
+        copy = {"volume": {"size": 1, "source_volid": source.id}}
+        created = cloud.client.post(f"{cloud.url}/volume/v3/volumes", json=copy).json()["volume"]
+        volume = Volume(cloud, created["id"]).wait("error")
+        fault = cloud.client.get(volume.url).json()["volume"]["fault"]
+        assert fault.startswith(f"Volume {source.id} has no file at ")
+        assert [word for word in ("secret", "jetbridge audit") if word in fault] == []
+
+        cloud.execute_sql("UPDATE volumes SET fault_form = NULL, fault = 'No copy from guest to secret'")
+        assert cloud.client.get(volume.url).json()["volume"]["fault"] == "No copy from (hidden) to (hidden)"
+        cloud.execute_sql("UPDATE guest_warnings SET form = NULL, message = 'Slow on secret'")
+        assert "Slow on (hidden)" in ours(cloud, f"servers/{server}").text

@@ -15,6 +15,7 @@ from jetbridge.model.claim import Role
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.port import VnicType
+from jetbridge.sentences.message import own
 from jetbridge.virt.connection import DomainInfo
 from jetbridge.virt.holders import RUNNING, Holders, changed_conditions, is_used_by_other_guest
 
@@ -123,6 +124,8 @@ def _warn_of_missing(host: AgentHost, missing: Iterable[tuple[PciDevice, DomainI
             domain.name,
             extra=log_fields(None, domain.uuid),
         )
-        text = f"The guest lacks its device {device.address}. A hard reboot attaches it again, and loses unsaved data."
+        text = own(
+            f"The guest lacks its device {device.address}. A hard reboot attaches it again, and loses unsaved data."
+        )
         found.setdefault(domain.uuid, []).append(GuestWarning("device-not-attached", text, while_held=True))
     guest_warnings.record_for_host(host, "attached-devices", found)

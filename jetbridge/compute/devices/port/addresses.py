@@ -17,6 +17,7 @@ from jetbridge.model.network import Port
 from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest
 from jetbridge.pci.port import VnicType
+from jetbridge.sentences.message import own, worded
 from jetbridge.sentences.prose import closed
 from jetbridge.virt.dhcp import Subnet
 from jetbridge.virt.guest.nics import macs_of
@@ -87,7 +88,10 @@ def refresh(host: AgentHost) -> None:
                 if free and _is_unchanged(host, uuid, nic):
                     _adopt_current_address(host, uuid, nic, subnet)
             except (PortBindingFailed, HypervisorError) as error:
-                text = f"Could not reserve the server's address: {closed(error.message)} The host keeps trying."
+                text = worded(
+                    "Could not reserve the server's address: {error} The host keeps trying.",
+                    error=closed(error.message),
+                )
                 failed.setdefault(uuid, []).append(GuestWarning("address-not-reserved", text))
     guest_warnings.record_for_host(host, "address", failed)
 
@@ -110,7 +114,7 @@ def _adopt_current_address(host: AgentHost, server_uuid: str, nic: NetworkReques
         if port.port_security and host.settings.anti_spoofing and port.fixed_ips != nic.fixed_ips:
             # The filter in its definition names the old address.
             host.database.write(lambda conn: servers.update(conn, server_uuid, stale_definition=True))
-            text = (
+            text = own(
                 f"The server has the new address {port.fixed_ips[0]}."
                 " If it is running, run `openstack server reboot` to update its anti-spoofing filter."
             )

@@ -12,6 +12,7 @@ from jetbridge.errors import NetworkServiceFailed
 from jetbridge.model.guest_warning import GuestWarning
 from jetbridge.model.network import Port
 from jetbridge.model.server import NetworkRequest
+from jetbridge.sentences.message import own
 
 logger = logging.getLogger(__name__)
 
@@ -36,7 +37,7 @@ def inactive_ports(host: AgentHost, server_uuid: str) -> list[Port]:
 
 def record_inactive(host: AgentHost, server_uuid: str, ports: Sequence[Port]) -> None:
     text = "Neutron reports port {0.id} {0.status}, so it may carry no traffic. An administrator can check Neutron's agent."
-    found = [GuestWarning(_INACTIVE, text.format(port)) for port in ports]
+    found = [GuestWarning(_INACTIVE, own(text.format(port))) for port in ports]
     guest_warnings.record_for_server(host, server_uuid, _INACTIVE, found)
 
 
@@ -51,7 +52,7 @@ def review(host: AgentHost) -> None:
 
 def record_mac(host: AgentHost, server_uuid: str, nic: NetworkRequest, *, is_unknown: bool) -> None:
     """Record whether the port of a whole network card could not adopt the card's MAC address."""
-    text = (
+    text = own(
         f"The host cannot read the MAC address of the card of port {nic.port_id}, so the port keeps {nic.mac}."
         " If the guest gets no address, set that MAC address in the guest."
     )
@@ -69,7 +70,7 @@ def _changed_types(host: AgentHost) -> dict[str, list[GuestWarning]]:
         for nic in nics:
             vnic_type = current.get(nic.port_id or "", nic.vnic_type)
             if vnic_type != nic.vnic_type:
-                text = (
+                text = own(
                     f"Port {nic.port_id} was of VNIC type {nic.vnic_type} when the server got it, and is {vnic_type}"
                     " now: the server keeps its present device. Restore the VNIC type, or detach the port."
                 )

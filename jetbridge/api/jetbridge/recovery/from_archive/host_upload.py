@@ -13,7 +13,7 @@ from functools import partial
 import xxhash
 from pydantic import ValidationError
 
-from jetbridge.api.agents import SOURCE
+from jetbridge.api.agents import SOURCE, read_for
 from jetbridge.api.call import Call
 from jetbridge.api.jetbridge.exports import connect
 from jetbridge.api.jetbridge.recovery.from_archive.upload import ImageUpload, Upload, damaged
@@ -145,7 +145,7 @@ class HostUpload(Upload):
         if receipt.is_invalid:
             raise damaged(member, str(receipt.error))
         if receipt.error is not None:
-            raise Conflict(f"The host could not store {member.name}: {receipt.error}")
+            raise Conflict(f"The host could not store {member.name}: {read_for(self._call, receipt.error)}")
 
     def _receipt(self, host: socket.socket) -> Receipt:
         """Wait for as long as the host takes to rewrite the disk. The connection fails if the host dies."""

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from pydantic import TypeAdapter, ValidationError
 
+from jetbridge.api.agents import read_for
 from jetbridge.api.call import Call
 from jetbridge.api.fields import Description
 from jetbridge.api.jetbridge.recovery.from_archive.host_upload import HostUpload, choose_host, volume_target
@@ -83,5 +84,6 @@ def fill(call: Call, upload: Upload, member: archive.Member, new: NewVolume) -> 
     upload.wait(lambda: volumes.get(call.context, key).status not in (VolumeStatus.CREATING, "downloading"))
     if (volume := volumes.get(call.context, key)).status != VolumeStatus.AVAILABLE:
         volumes.delete(call.context, key)
-        raise Conflict(f"The volume could not be created: {volume.fault or 'its status is error'}")
+        fault = read_for(call, volume.fault) if volume.fault else "its status is error"
+        raise Conflict(f"The volume could not be created: {fault}")
     return volume
