@@ -21,7 +21,7 @@ HOSTS = {
     "pair": [gpu(bus, product_id="102d", iommu_group=101, driver="nouveau") for bus in (1, 2)],
     "two-cards": [*card(1, 101, "2684", "22ba"), *card(2, 102, "2684", "22ba")],
 }
-PRODUCTS = {"A": "2204", "AUDIO": "1aef", "K80": "102d", "RTX": "2684", "RTX_AUDIO": "22ba"}
+PRODUCTS = {"A": "2204", "B": "2206", "AUDIO": "1aef", "K80": "102d", "RTX": "2684", "RTX_AUDIO": "22ba"}
 PCI = {
     "device_spec": [{"vendor_id": "10de"}],
     "alias": [{"name": name, "vendor_id": "10de", "product_id": product} for name, product in PRODUCTS.items()],
@@ -73,6 +73,13 @@ def test_such_devices_can_be_reserved_once_and_are_then_kept(teams, aliases):
     teams.reserve(flavor, start=in_hours(1))
     teams.refused(409, flavor, start=in_hours(1))
     assert "promised to a reservation" in teams.refusal(flavor, "bo")
+
+
+@pytest.mark.parametrize("aliases", ["A:1", "A:1,AUDIO:1"])
+def test_a_reserved_group_leaves_the_lone_card_to_a_flavor_that_cannot_use_the_group(teams, aliases):
+    teams.reserve(teams.flavor(asking("A:1,B:1")), start=in_hours(1))
+    server = teams.run(teams.flavor(asking(aliases)), "bo")
+    assert teams.cloud.owned_addresses(server) == ["0000:03:00.0", "0000:03:00.1"]
 
 
 def test_a_flavor_that_names_the_audio_function_takes_only_one_card_of_a_reservation(teams):

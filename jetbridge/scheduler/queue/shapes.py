@@ -195,7 +195,7 @@ class ShapeBuilder:
         sizes = {pool.name: pool.count for pool in model.host.pools}
         if any(need.count > sum(sizes[name] for name in need.pools) for need in needs):
             return None
-        return Demand(_without_companions(needs, model.pci), tuple(amounts_of(spec).items()))
+        return Demand(_without_companions(_viable(needs, model.pci), model.pci), tuple(amounts_of(spec).items()))
 
     def _needs(self, spec: RequestSpec, matcher: DeviceMatcher, model: HostModel) -> Iterator[Need]:
         root = model.state.uuid
@@ -267,6 +267,25 @@ class ShapeBuilder:
                 frozenset(each.uuid for each in found), frozenset(each.root_uuid for each in found)
             )
         return self._members.get((name, aggregate), _Members())
+
+
+def _viable(needs: tuple[Need, ...], pci: Mapping[str, PciPool]) -> tuple[Need, ...]:
+    """Leave out each function whose IOMMU group the server cannot complete. It never takes that one from others."""
+    required = {name: pool.wiring.needs for name, pool in pci.items() if pool.wiring and pool.wiring.needs}
+    if not required:
+        return needs
+    reachable = set(_reachable_functions(needs, pci))
+    unusable = {name for name, addresses in required.items() if not reachable.issuperset(addresses)}
+    return tuple(Need(need.count, need.pools - unusable or need.pools) for need in needs)
+
+
+def _reachable_functions(needs: tuple[Need, ...], pci: Mapping[str, PciPool]) -> Iterator[str]:
+    """Yield the addresses that the needs can take, and those of the functions that come with them."""
+    for pool in (pci[name] for need in needs for name in need.pools & pci.keys()):
+        yield pool.address
+        if pool.wiring:
+            yield from pool.wiring.companions
+            yield from (switch for partition in pool.wiring.partitions for switch in partition.switches)
 
 
 def _without_companions(needs: tuple[Need, ...], pci: Mapping[str, PciPool]) -> tuple[Need, ...]:
