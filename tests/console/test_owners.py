@@ -1,10 +1,14 @@
 """Menus name whose each choice is, with one's own first, and a server's key is known by its content."""
 
+import os
+import subprocess
+
 import pytest
 from playwright.sync_api import expect
 
+from jetbridge.api.compute.keypairs import generate
 from tests.console.conftest import PASSWORD, USERS, cloud_with_users
-from tests.console.steps import boot_as, button, check_layout, more_options, sign_in, submit, visit
+from tests.console.steps import boot_as, button, check_layout, commands, more_options, sign_in, submit, visit
 from tests.system import routed
 from tests.system.volumes import Volume
 
@@ -74,27 +78,46 @@ def test_an_admin_sees_whose_a_network_is(page, cloud):
     expect(menu.locator("option:checked")).to_have_text("default")
 
 
-def test_a_key_pair_that_is_created_again_is_not_the_servers_key(page, cloud):
+def test_a_key_pair_that_is_created_again_is_not_the_servers_key(page, cloud, tmp_path):
     def create_key():
         visit(page, cloud, "account")
         button(page, "Add SSH key").click()
         page.get_by_label("Source").select_option("Create a key pair")
-        expect(page.get_by_label("Key name")).not_to_have_value("outsider")  # its file would have an earlier one's name
-        with page.expect_download():
+        expect(page.get_by_label("Key name")).not_to_have_value("outsider")
+        with page.expect_download() as download:
             submit(page, "Add key", {"Key name": "laptop"})
+        download.value.save_as(tmp_path / "Downloads" / download.value.suggested_filename)
+        return download.value.suggested_filename
+
+    def paste_key_commands(server):
+        visit(page, cloud, f"servers/{server}")
+        script = commands(page).filter(has_text="mv -n").inner_text()
+        subprocess.run(["sh", "-ec", script], env={**os.environ, "HOME": str(tmp_path)}, check=True)
+        pair = cloud.client.get("/os-keypairs/laptop", auth=("outsider", PASSWORD)).json()["keypair"]
+        installed = [file.read_text().split()[1] for file in (tmp_path / ".ssh").glob("*.pub")]
+        assert pair["public_key"].split()[1] in installed
 
     sign_in(page, cloud, "outsider")
-    create_key()
+    first_file = create_key()
     server = boot_as(cloud, "outsider", "vm", "small", key_name="laptop", networks="auto")
-    visit(page, cloud, f"servers/{server}")
+    paste_key_commands(server)
     connect = page.locator(".card", has=page.get_by_role("heading", name="Connect"))
-    expect(connect).to_contain_text("~/Downloads/laptop.key")
+    expect(connect).to_contain_text(f"~/Downloads/{first_file}")
 
     cloud.client.delete("/os-keypairs/laptop", auth=("outsider", PASSWORD)).raise_for_status()
-    create_key()
+    assert create_key() != first_file
+    paste_key_commands(boot_as(cloud, "outsider", "next", "small", key_name="laptop", networks="auto"))
     visit(page, cloud, f"servers/{server}")
     expect(connect).to_contain_text("Its key is not one of your key pairs")
-    expect(connect).not_to_contain_text("laptop.key")
+    expect(connect).not_to_contain_text("~/Downloads/laptop")
     button(page, "More actions").click()
     button(page, "New SSH key").click()
     expect(page.get_by_role("dialog").locator("option:checked")).to_have_text("laptop")
+
+
+def test_the_key_file_of_an_older_release_keeps_its_name(page, cloud):
+    pair = {"name": "older", "public_key": generate()[1].rpartition("-")[0]}
+    cloud.client.post("/os-keypairs", json={"keypair": pair}, auth=("ann", PASSWORD)).raise_for_status()
+    server = boot_as(cloud, "ann", "older", "small", key_name="older", networks="auto")
+    sign_in(page, cloud, "ann", f"servers/{server}")
+    expect(page.locator("main")).to_contain_text("~/Downloads/older.key")

@@ -112,7 +112,7 @@ def test_after_a_reset_no_form_chooses_the_lost_key_and_a_new_one_is_offered(pag
         submit(page, "New SSH key")
     expect(page.locator("main")).to_contain_text("The new login is offered")
     visit(page, cloud, "launch")
-    expect(chosen).to_have_text(download.value.suggested_filename.removesuffix(".key"))
+    expect(chosen).to_have_text(download.value.suggested_filename.rpartition("-")[0])
 
 
 def test_an_empty_project_field_joins_no_team_unasked(page, cloud):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import binascii
 import hashlib
+import secrets
 from dataclasses import replace
 from typing import Annotated, Any, Literal
 
@@ -186,10 +187,13 @@ def fingerprint(public_key: str) -> str:
 
 
 def generate() -> tuple[str, str]:
-    """Generate an ed25519 pair. Return the private key in OpenSSH format and the public key line."""
+    """Generate an ed25519 pair. Return the private key in OpenSSH format and the public key line.
+
+    The comment ends in a random tag. The web console puts it into the name of the private key's file.
+    """
     private = ed25519.Ed25519PrivateKey.generate()
     text = private.private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.OpenSSH, serialization.NoEncryption()
     ).decode()
     public = private.public_key().public_bytes(serialization.Encoding.OpenSSH, serialization.PublicFormat.OpenSSH)
-    return text, f"{public.decode()} Generated-by-Jetbridge"
+    return text, f"{public.decode()} Generated-by-Jetbridge-{secrets.token_hex(3)}"

@@ -35,20 +35,32 @@ export async function pairsOf({ id, key_name }, keys) {
 
 const defaultName = () => session.user.replace(/[^\w-]/g, "-");
 
-/** It also names the downloaded file, which must not be mistaken for an earlier one. */
 const newName = () => `${defaultName()}-${randomText(4)}`;
 
 /** Has the API generate a key pair, downloads its private key, and returns its name. */
 export async function createKey(name = newName()) {
   const { keypair } = await send("POST", KEYS, { keypair: { name } }, GENERATES);
-  download(`${name}.key`, new Blob([keypair.private_key]));
-  toast(`Downloaded ${name}.key. A server's page shows how to use it.`);
+  const file = fileName(keypair) ?? `${name}.key`;
+  download(file, new Blob([keypair.private_key]));
+  toast(`Downloaded ${file}. A server's page shows how to use it.`);
   return name;
 }
 
-/** Returns the name of a generated pair's downloaded file, quoted for a shell. @param {{name: string, public_key: string}} key */
-export const keyFile = ({ name, public_key }) =>
-  public_key.trim().endsWith(" Generated-by-Jetbridge") ? quoted(`${name}.key`) : undefined;
+/**
+ * Returns the name of a generated pair's downloaded file. The tag in the key's comment tells it from the file of an
+ * earlier pair of that name. The pairs of older releases have no tag.
+ * @param {Key} key
+ */
+function fileName({ name, public_key }) {
+  const generated = public_key.trim().match(/ Generated-by-Jetbridge(-[0-9a-f]+)?$/);
+  return generated ? `${name}${generated[1] ?? ""}.key` : undefined;
+}
+
+/** Like `fileName`, but quoted for a shell. @param {Key} key */
+export function keyFile(key) {
+  const file = fileName(key);
+  return file && quoted(file);
+}
 
 /** @param {(name: string) => unknown} added */
 export function addKey(added) {
