@@ -33,6 +33,7 @@ def test_the_documented_address_opens_a_page_whose_links_work(cloud, path):
     [
         ("GPU-hours csv", "how-to/quotas.md"),
         ("How do I attach volumes?", "how-to/volumes.md"),
+        ("reserve a gpu for next week, zzzz", "how-to/reservations.md"),
         ("RESERVATION", "how-to/reservations.md"),
         ("[reservations]max_advance_days", "reference/options.md"),
     ],
@@ -45,7 +46,13 @@ def test_a_search_leads_to_the_page(cloud, query, page):
 
 @pytest.mark.parametrize(
     ("query", "text"),
-    [("", "Type a few words"), ("gpu zzzz", "No section has"), ("x" * 201, "200 characters"), ("gpu", "The best 30")],
+    [
+        ("", "Type a few words"),
+        ("gpu zzzz", "some of the words"),
+        ("zzzz", "Try other words"),
+        ("x" * 201, "200 characters"),
+        ("gpu", "The best 30"),
+    ],
 )
 def test_a_search_says_what_it_left_out(cloud, query, text):
     assert text in search(cloud, query).find(".//main/p").text_content()
@@ -64,6 +71,12 @@ def test_every_result_has_its_anchor():
     assert [
         (name, anchor) for name, _, anchor in addresses if anchor and f'id="{anchor}"' not in manual.page(name)
     ] == []
+
+
+@pytest.mark.parametrize("forms", ["stop stops stopped stopping", "copy copies copied copying", "key keys"])
+def test_each_form_of_a_word_finds_the_others(forms):
+    index = Index({f"{form}.md": f"# Title\n\n{form}\n" for form in forms.split()})
+    assert [index.search(form) for form in forms.split()] == [index.sections] * len(index.sections)
 
 
 def test_a_heading_outranks_a_mention_and_a_comment_in_code_is_no_heading():

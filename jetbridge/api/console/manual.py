@@ -59,8 +59,9 @@ def results_page(query: str) -> str:
     if len(query) > MAX_QUERY:
         return _framed("Search", f"<h1>Search</h1><p>Shorten your search to {MAX_QUERY} characters.</p>")
     sections = index().search(query)
-    items = "".join(_result(section, query) for section in sections[:MAX_RESULTS])
-    summary = _summary(len(sections), query.strip())
+    shown = (sections or index().nearest(query))[:MAX_RESULTS]
+    items = "".join(_result(section, query) for section in shown)
+    summary = _summary(len(sections), query.strip(), has_results=bool(shown))
     return _framed("Search", f'<h1>Search</h1><p>{summary}</p><ol class="results">{items}</ol>', query)
 
 
@@ -77,12 +78,14 @@ def _framed(title: str, body: str, query: str = "") -> str:
     return _PAGE.format(title=html.escape(title), body=body, query=html.escape(query), max_query=MAX_QUERY)
 
 
-def _summary(count: int, query: str) -> str:
+def _summary(count: int, query: str, *, has_results: bool) -> str:
     if not query:
         return "Type a few words, a command or an option into the search field."
     words = f"<strong>{html.escape(query)}</strong>"
+    if not has_results:
+        return f'No section has {words}. Try other words, or see <a href="index.md#all-topics">all topics</a>.'
     if not count:
-        return f'No section has all of {words}. Try fewer words, or see <a href="index.md#all-topics">all topics</a>.'
+        return f"No section has all of {words}. These have some of the words."
     if count > MAX_RESULTS:
         return f"The best {MAX_RESULTS} of {count} sections with {words}."
     return f"{count} {'section' if count == 1 else 'sections'} with {words}."

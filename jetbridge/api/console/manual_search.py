@@ -17,6 +17,7 @@ _SATURATION, _LENGTH_EFFECT = 1.2, 0.5  # BM25's k1 and b
 
 _WORD = re.compile(r"\w+")
 _ENDING = re.compile(r"(?<=\w{3})(?:ings?|ed|es|e|(?<!s)s)$")
+_DOUBLED = re.compile(r"([bdglmnprt])\1$")
 _FILLERS = frozenset(["a", "an", "the", "i", "my", "how", "what", "why", "do", "does", "can", "is", "to", "of", "in"])
 _FENCE_OR_HEADING = re.compile(r"^```.*?^```$|^#{1,6} +([^\n]+)$", re.MULTILINE | re.DOTALL)
 _LINK = re.compile(r"!?\[([^\]]*)\]\([^)]*\)")
@@ -46,7 +47,15 @@ class Index:
         """Return the sections that have every word, the best first."""
         wanted = terms_of(query)
         matches = [section for section in self.sections if wanted and wanted <= section.terms.keys()]
-        return sorted(matches, key=lambda section: -sum(self._score(section, term) for term in wanted))
+        return self._ranked(matches, wanted)
+
+    def nearest(self, query: str) -> list[Section]:
+        """Return the sections that have any of the words, the best first."""
+        wanted = terms_of(query) & self._sections_with.keys()
+        return self._ranked([section for section in self.sections if wanted & section.terms.keys()], wanted)
+
+    def _ranked(self, sections: list[Section], terms: set[str]) -> list[Section]:
+        return sorted(sections, key=lambda section: -sum(self._score(section, term) for term in terms))
 
     def _score(self, section: Section, term: str) -> float:
         rarity = math.log(1 + len(self.sections) / self._sections_with[term])
@@ -75,7 +84,9 @@ def excerpt(text: str, query: str) -> list[tuple[str, bool]]:
 
 
 def _stem(word: str) -> str:
-    return _ENDING.sub("", word.casefold())
+    """Return what the forms of a word share, also for "stopped" and "stop", or "copies" and "copy"."""
+    stem = _DOUBLED.sub(r"\1", _ENDING.sub("", word.casefold()))
+    return stem.removesuffix("y") + "i" if stem.endswith("y") else stem
 
 
 def _plain(source: str) -> str:
