@@ -67,6 +67,9 @@ def test_an_image_is_edited_and_deleted_and_a_refused_upload_leaves_nothing(page
     sign_in(page, cloud, "member", "images")
     expect(page.locator("tbody button")).to_have_count(0)  # the public image is not the member's
     button(page, "Add image").click()
+    for name in ("wrong", "right"):
+        page.get_by_label("File").set_input_files({"name": f"{name}.raw", "mimeType": "text/plain", "buffer": b""})
+        expect(page.get_by_label("Image name")).to_have_value(name)
     upload("disk.gz", gzip.compress(bytes(4096)))
     expect(page.get_by_role("dialog")).to_contain_text("Unpack it first")
     upload("broken.qcow2", b"QFI\xfb" + bytes(4096))

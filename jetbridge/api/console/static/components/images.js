@@ -40,8 +40,9 @@ export const addImageButton = (kind = "") =>
 function addImage() {
   const file = h("input", { type: "file", required: true });
   const name = h("input", { name: "name", required: true, maxlength: 255 });
+  // This changes the field only until the user has typed in it.
   file.addEventListener("change", () => {
-    name.value ||= file.files?.[0]?.name.replace(/\.\w+$/, "") ?? "";
+    name.defaultValue = file.files?.[0]?.name.replace(/\.\w+$/, "") ?? "";
   });
   const progress = h("progress", { hidden: true, "aria-label": "Upload" });
   const fields = [
