@@ -116,10 +116,12 @@ function groupCard(group, groups) {
   ]);
   return card(
     `Group ${name}`,
-    [
+    h(
+      "div",
+      "stack",
       group.description && hint(group.description),
       rows.length ? table(["Direction", "Traffic", "From or to", ""], rows) : hint("It allows nothing."),
-    ],
+    ),
     actions(
       can("create_security_group_rule") &&
         changeButton(
