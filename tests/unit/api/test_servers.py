@@ -67,16 +67,16 @@ def test_the_flavor_stays_as_it_was_at_boot(cloud: Cloud) -> None:
 def test_an_error_shows_its_fault(cloud: Cloud) -> None:
     cloud.flavor()
     server_id = cloud.booted()
-    text = "No valid host was found. PciPassthroughFilter: 2 hosts: no free device."
+    text = "No valid host was found. PciPassthroughFilter: 2 hosts: no free device." + " Host by host." * 20
     cloud.update_server(server_id, vm_state=VmState.ERROR, task_state=None)
-    cloud.database.write(lambda conn: faults.add(conn, server_id, 500, text, details="host by host"))
+    cloud.database.write(lambda conn: faults.add(conn, server_id, 500, text))
     for path in (f"/servers/{server_id}", "/servers/detail"):
         body = cloud.get(path).json()
         server = body.get("server") or body["servers"][0]
         assert server["status"] == "ERROR"
-        assert server["fault"]["message"] == text
+        assert server["fault"]["message"] == f"{text[:252]}..."
         assert server["fault"]["code"] == 500
-        assert server["fault"]["details"] == "host by host"
+        assert server["fault"]["details"] == text
 
 
 def test_host_status_follows_the_agent(cloud: Cloud) -> None:
@@ -283,7 +283,7 @@ def test_only_admins_see_the_details_of_an_internal_fault(tmp_path: Path) -> Non
         created = cloud.request("POST", "/servers", {"server": body}, version="2.96", headers=alice)
         server_id = created.json()["server"]["id"]
         cloud.update_server(server_id, vm_state=VmState.ERROR, task_state=None)
-        cloud.database.write(lambda conn: faults.add(conn, server_id, 500, "m", details="gpu001: secret"))
+        cloud.database.write(lambda conn: faults.add(conn, server_id, 500, "m" * 255 + " gpu001: secret"))
         assert "secret" not in cloud.get(f"/servers/{server_id}", headers=alice).text
         assert "secret" in cloud.get(f"/servers/{server_id}", headers=admin).text
 
