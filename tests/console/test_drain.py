@@ -1,5 +1,6 @@
 """Draining and enabling a host."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.console.steps import confirm, link, serious_violations, visit
@@ -7,6 +8,8 @@ from tests.system.cloud import fleet, gpu, host, running
 from tests.system.drains import held_drain
 from tests.system.moves import Guest, delete_all
 from tests.system.volumes import Volume
+
+pytestmark = pytest.mark.ci
 
 
 def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):

@@ -1,11 +1,14 @@
 """A member submits jobs in the browser, and reads their results while the server is stopped."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.console.steps import button, check_layout, launch, more_options, sign_in, visit
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.jobs import Jobs
 from tests.system.queues import gpus
+
+pytestmark = pytest.mark.ci
 
 
 def test_a_member_launches_with_a_job_and_runs_another(page, cloud):

@@ -12,6 +12,8 @@ from tests.console.steps import boot_as, button, check_layout, commands, more_op
 from tests.system import routed
 from tests.system.volumes import Volume
 
+pytestmark = pytest.mark.ci
+
 
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory):

@@ -9,6 +9,8 @@ from jetbridge.config.settings import Settings
 from tests.console.steps import button, layout_problems, link, serious_violations, visit, wait_until_loaded
 from tests.system.cloud import fleet, gpu, host, running
 
+pytestmark = pytest.mark.ci
+
 
 def test_the_fleet_counts_devices_and_filters_hosts(page, demo):
     page.goto(demo.url)

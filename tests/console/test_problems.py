@@ -8,6 +8,8 @@ from tests.console.steps import submit_password
 from tests.system.problems import CASES
 from tests.system.problems import start as start
 
+pytestmark = pytest.mark.ci
+
 WITHOUT_NOTICE = (
     *("backup_not_set_up", "flavors_leave_gpus", "servers_failed"),
     *("host_disabled", "host_revoked", "card_disabled", "drive_kept"),

@@ -8,6 +8,8 @@ from tests.console.steps import boot_as, button, check_layout, sign_in, submit
 from tests.system.cloud import fleet, gpu, host
 from tests.system.volumes import Volume
 
+pytestmark = pytest.mark.ci
+
 USERS = {
     "admin": "admin:admin",
     "ann": "vision:member",

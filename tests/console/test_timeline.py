@@ -11,6 +11,8 @@ from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import boot_as, button, check_layout, lane, link, row, sign_in, timeline
 from tests.system.cloud import fleet, gpu, host
 
+pytestmark = pytest.mark.ci
+
 USERS = {"admin": "admin:admin", "dan": "speech:member"} | dict.fromkeys(("ann", "amy", "carol"), "vision:member")
 A100 = {"vendor_id": "10de", "product_id": "20b5"}
 CARDS = host("gpu1", [gpu(bus, **A100) for bus in (0x3B, 0x5E, 0xAF)])

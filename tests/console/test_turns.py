@@ -25,6 +25,8 @@ from tests.console.steps import (
 )
 from tests.system.cloud import fleet, gpu, host
 
+pytestmark = pytest.mark.ci
+
 GPU = {"pci_passthrough:alias": "GPU:1"}
 
 

@@ -12,6 +12,8 @@ from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import boot_as, button, check_layout, sign_in, visit
 from tests.system.cloud import fleet, gpu, host
 
+pytestmark = pytest.mark.ci
+
 USERS = {"admin": "admin:admin", "ann": "vision:member", "=bo": "vision:member", "cem": "speech:member"}
 HELD = {
     "ann": (datetime(2024, 1, 31, 12), datetime(2024, 2, 2)),

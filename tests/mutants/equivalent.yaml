@@ -1,4 +1,4 @@
-# Mutants that cannot change behaviour, by file, source line and change. `make mutants` skips them.
+# Mutants that cannot change behaviour, by file, source line and change. `make suite NAME=mutants` skips them.
 - file: jetbridge/pci/address.py
   line: "return all(mine in (ANY, theirs) for mine, theirs in zip(self.texts, address.texts, strict=True))"
   changes: [True -> False]

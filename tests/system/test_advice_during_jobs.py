@@ -15,7 +15,7 @@ from tests.system.queues import gpus
 from tests.system.teams import with_users
 from tests.system.volumes import Volume
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 AFTER_THE_JOB = "Repeat this when the server's job has ended."
 WAIT_FIRST = "Wait for the end of the server's job before"
 

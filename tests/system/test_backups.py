@@ -25,7 +25,7 @@ from tests.system.volumes import GPU, Volume, boot, new
 from tests.unit.archives import ROOT, export_bytes
 from tests.zones import on_terminal
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 slow = pytest.mark.slow
 
 

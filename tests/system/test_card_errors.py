@@ -15,6 +15,8 @@ from tests.system.moves import Guest, prepare
 from tests.system.queues import MODELS, RELEASE, gpus, one_gpu_per_model
 from tests.system.teams import with_users
 
+pytestmark = pytest.mark.ci
+
 PATH = "pci0000:00/0000:00:02.4/0000:05:00.0"
 CARD = "0000:01:00.0"
 NUMA = {"cells": 2, "cpus_per_cell": 4, "memory_mb_per_cell": 8192}

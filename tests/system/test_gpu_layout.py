@@ -10,7 +10,7 @@ from tests.system.gpu_layouts import PEERS, cells, cliques, host_side, machine, 
 from tests.system.large_gpus import CARDS, large_gpus, set_version, wants, warnings
 from tests.system.moves import Guest, check_agreement, delete_all, flavor, remove
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 TURNS = {"jetbridge:release_on_stop": "true"}
 PREFERRED = [("preferred", "0"), ("preferred", "1")]
 HOSTS = [

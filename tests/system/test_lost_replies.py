@@ -16,7 +16,7 @@ from tests.system.laptops import Site
 from tests.system.reservations import reservation_settings
 from tests.system.turns import ONE_MACHINE
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 
 @pytest.fixture(scope="module")

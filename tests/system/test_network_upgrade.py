@@ -6,7 +6,7 @@ from jetbridge.cli.main import run
 from tests.system.cloud import Cloud
 from tests.system.releases import THIRD, guests_by_name, restore
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from tests.system.notices import NOTICES
 from tests.system.problems import CASES
 from tests.system.problems import start as start
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 
 def test_every_kind_has_a_case():

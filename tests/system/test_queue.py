@@ -14,6 +14,8 @@ from tests.system.quotas import T4_CLASS
 from tests.system.teams import host_of, with_users
 from tests.system.volumes import new
 
+pytestmark = pytest.mark.ci
+
 PROMISED = "promised to requests in the queue"
 FLAVORS = {
     "cpu": {},

@@ -26,7 +26,7 @@ from tests.system.moves import (
 )
 from tests.system.released_servers import RELEASE_ON_STOP, boot_and_release, domain, footprint, hypervisor, refusal
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 STAY = {"jetbridge:stay_on_host": "true"}
 RELEASE, WITHOUT_GPUS = "jetbridge:release", "jetbridge:startWithoutGpus"

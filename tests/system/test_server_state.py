@@ -12,7 +12,7 @@ from tests.system.problems import one_host
 from tests.system.problems import start as start
 from tests.system.queues import WAIT, gpus
 
-pytestmark = pytest.mark.all_in_one
+pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
 
 
 def test_every_stored_state_has_a_word():

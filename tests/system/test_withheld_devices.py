@@ -13,6 +13,8 @@ from tests.system.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.moves import Guest, check_audit
 from tests.system.vgpus import vgpu_config
 
+pytestmark = pytest.mark.ci
+
 ONE_GPU = {"pci_passthrough:alias": "GPU:1"}
 A100 = {"vendor_id": "10de", "product_id": "20b5"}
 VFS = {"vfs": 3, "max_vfs": 3, "vf_product_id": "20b5", "vf_offset": 4}

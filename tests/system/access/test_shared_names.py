@@ -15,6 +15,8 @@ from tests.system.releases import FIRST
 from tests.system.volumes import Volume
 from tests.unit.api.app import PasswordFile
 
+pytestmark = pytest.mark.ci
+
 ADMIN, MEMBER = ("admin", "pw"), ("member", "pw")
 WORDS = ("host", "device", "free", "failed", "found", "step", "Error", "cancelled")
 ADMIN_COMMANDS = ("jetbridge devices", "jetbridge journey", "compute service")
