@@ -18,7 +18,7 @@ from pathlib import Path
 from benchmarks.measure import report
 from benchmarks.running import HERE, Client, Service, all_in_one
 from jetbridge.config.settings import Settings
-from jetbridge.model.load import REPORT_KEY
+from jetbridge.model.guests.load import REPORT_KEY
 from jetbridge.virt.storage import LOAD_REPORTS
 from tests.system.released_agents import unpack
 
@@ -28,7 +28,7 @@ REPORT_SECONDS = 60
 def populate(service: Service, source: Path, servers: int) -> None:
     client = Client(service.url)
     client.await_reports()
-    reporter = {REPORT_KEY: "true"} if (source / "jetbridge/model/load.py").exists() else {}
+    reporter = {REPORT_KEY: "true"} if any(source.glob("jetbridge/model/**/load.py")) else {}
     flavor, image = client.flavor_with("idle", client.extra_specs("alias") | reporter), client.image()
     with ThreadPoolExecutor(4) as pool:
         # The scheduler would pack them, and leave most hosts without a server to sample.

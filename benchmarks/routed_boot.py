@@ -21,9 +21,9 @@ from jetbridge.compute.network_feed import POLL_SECONDS
 from jetbridge.db import ports, security_groups
 from jetbridge.db.connection import Connection
 from jetbridge.model.context import ADMIN_ID
-from jetbridge.model.network import Port
-from jetbridge.model.routed import NETWORK_ID
-from jetbridge.model.security_group import default_group_id
+from jetbridge.model.networks.network import Port
+from jetbridge.model.networks.routed import NETWORK_ID
+from jetbridge.model.networks.security_group import default_group_id
 from tests.system.cloud import Cloud, fleet, host, running
 
 SETTLE_SECONDS = 1.5 * POLL_SECONDS

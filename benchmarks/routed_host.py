@@ -13,9 +13,9 @@ from ipaddress import IPv4Network
 from statistics import median
 
 from benchmarks.measure import report
-from jetbridge.model.host_network import BRIDGE
-from jetbridge.model.routed import RoutedPort, RoutedState
-from jetbridge.model.security_group import Rule
+from jetbridge.model.networks.host_network import BRIDGE
+from jetbridge.model.networks.routed import RoutedPort, RoutedState
+from jetbridge.model.networks.security_group import Rule
 from lab.routed_hosts import NETWORK, Guest, Namespace, site
 
 GROUP = "group"

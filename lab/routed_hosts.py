@@ -19,9 +19,17 @@ from ipaddress import IPv4Network
 from typing import TypeVar
 
 from jetbridge.jsonform import from_json, to_json
-from jetbridge.model import host_network_plan as plan
-from jetbridge.model.host_network import BRIDGE, GATEWAY_MAC, WIREGUARD, LocalNetwork, NetworkUpdate, Peer, tap_name
-from jetbridge.model.routed import HostAddress, RoutedNetwork, RoutedState
+from jetbridge.model.networks import host_network_plan as plan
+from jetbridge.model.networks.host_network import (
+    BRIDGE,
+    GATEWAY_MAC,
+    WIREGUARD,
+    LocalNetwork,
+    NetworkUpdate,
+    Peer,
+    tap_name,
+)
+from jetbridge.model.networks.routed import HostAddress, RoutedNetwork, RoutedState
 from jetbridge.virt.routed.bridge import LIBVIRT_STATUS
 from jetbridge.virt.routed.keeper import Keeper
 from jetbridge.virt.routed.lan import Lan

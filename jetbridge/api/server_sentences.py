@@ -23,12 +23,12 @@ from jetbridge.db.queue import QueuedRequest
 from jetbridge.errors import JetbridgeError
 from jetbridge.model import states
 from jetbridge.model.admission import Facts, followable
-from jetbridge.model.causes import named
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import GUEST_USER, Eviction
 from jetbridge.model.failure import NO_ROOM
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import PowerState, Server, VmState
+from jetbridge.model.server_changes import named
 from jetbridge.model.time_limit import format_duration
 from jetbridge.model.waiting import longest_wait
 from jetbridge.model.workflow.actions import ACTIONS, SET_DURATION

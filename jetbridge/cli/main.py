@@ -13,7 +13,7 @@ from typing import Annotated, Any
 import typer
 from typer.core import TyperGroup
 
-from jetbridge.cli import slips
+from jetbridge.cli import mistaken_commands
 from jetbridge.cli.commands import LazyCommands
 from jetbridge.cli.overview import print_overview
 from jetbridge.cli.plain_help import HELP_OPTIONS
@@ -32,8 +32,8 @@ class _Root(TyperGroup):
         return list(self.commands)
 
     def resolve_command(self, ctx: Any, args: list[str]) -> Any:
-        if args[0] in slips.FOR_COMMAND and not ctx.resilient_parsing:
-            raise CliError(f"there is no command {args[0]!r}. {slips.FOR_COMMAND[args[0]]}", USAGE)
+        if args[0] in mistaken_commands.FOR_COMMAND and not ctx.resilient_parsing:
+            raise CliError(f"there is no command {args[0]!r}. {mistaken_commands.FOR_COMMAND[args[0]]}", USAGE)
         return super().resolve_command(ctx, args)
 
     def format_help(self, ctx: Any, formatter: Any) -> None:
@@ -151,7 +151,7 @@ def _other_error(error: Exception) -> int:
         text = message()
         if not text:
             return USAGE
-        advice = slips.for_usage_error(type(error).__name__, command)
+        advice = mistaken_commands.for_usage_error(type(error).__name__, command)
         parts = (closed(text), advice, f"See `{command} --help`")
         return _fail(" ".join(filter(None, parts)), int(getattr(error, "exit_code", USAGE)))
     if type(error).__name__ == "Abort":

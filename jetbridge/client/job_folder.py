@@ -25,7 +25,7 @@ from jetbridge import limits
 from jetbridge.client.errors import USAGE, ClientError
 from jetbridge.errors import Invalid
 from jetbridge.files.project_files import OWN_IGNORE_FILE, ProjectFiles, is_in_repository
-from jetbridge.model.job_folder import MAX_NAME_BYTES, NOTES, RECORDS, JobFolder, is_folder_name, path_problem
+from jetbridge.model.jobs.job_folder import MAX_NAME_BYTES, NOTES, RECORDS, JobFolder, is_folder_name, path_problem
 from jetbridge.printable import is_printable
 from jetbridge.reasons import some
 

@@ -55,7 +55,7 @@ from jetbridge.compute.reporting.report_queue import ReportQueue
 from jetbridge.db import servers
 from jetbridge.errors import HostNotFound, JetbridgeError, NotFound, ServerNotFound
 from jetbridge.model.context import RequestContext
-from jetbridge.model.job_report import without_job_log
+from jetbridge.model.jobs.job_report import without_job_log
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.rpc import payloads, replies

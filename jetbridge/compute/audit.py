@@ -28,7 +28,7 @@ from jetbridge.db.providers import ProviderRecord
 from jetbridge.errors import JetbridgeError, PlacementUnknownName
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.disk import DiskKind, UnusedDisk, revert_advice
-from jetbridge.model.guest_warning import UNDEFINED
+from jetbridge.model.guests.guest_warning import UNDEFINED
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.model.server import VmState
 from jetbridge.placement.client import PlacementClient

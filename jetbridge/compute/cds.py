@@ -10,7 +10,7 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.errors import BuildAborted, Forbidden, Invalid, NotFound
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.sentences.message import own
 from jetbridge.virt.guest.cds import GuestCds, files_in, media_of
 from jetbridge.virt.storage import CD_FILE, OWN_ISO

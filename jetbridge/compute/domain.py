@@ -53,9 +53,9 @@ from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.extra_specs.traits import SECURE_BOOT
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.guest_warning import GuestWarning
+from jetbridge.model.guests.load import reports_load
 from jetbridge.model.hardware_version import TUNED
-from jetbridge.model.load import reports_load
 from jetbridge.model.machine_type import family_of, nearest_offered
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.share import requested_shares

@@ -12,7 +12,7 @@ from jetbridge.errors import DomainNotFound, HypervisorError, JetbridgeError
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model.claim import Claim
 from jetbridge.model.firmware import recorded
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.sentences.message import worded
 from jetbridge.sentences.prose import closed
 from jetbridge.virt.guest.definition import folder_of, has_tpm, nvram_of

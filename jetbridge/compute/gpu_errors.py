@@ -15,11 +15,11 @@ from jetbridge.db import card_errors, guest_warnings
 from jetbridge.db.card_errors import Card
 from jetbridge.db.connection import Connection
 from jetbridge.errors import DomainNotFound, GuestXmlInvalid, JetbridgeError
-from jetbridge.model import xid
 from jetbridge.model.claim import Claim
-from jetbridge.model.load import reports_load
+from jetbridge.model.guests import xid
+from jetbridge.model.guests.load import reports_load
+from jetbridge.model.guests.xid import Xid
 from jetbridge.model.server import Footprint, PowerState, Server
-from jetbridge.model.xid import Xid
 from jetbridge.pci.gpu_models import NVIDIA
 from jetbridge.steps import card_errors as error_notices
 from jetbridge.virt.connection import DomainInfo

@@ -9,7 +9,7 @@ from jetbridge.compute import lost_disks, store
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import interfaces, routed, server_notes
 from jetbridge.errors import HypervisorError
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.routed import NETWORK_ID
 
 logger = logging.getLogger(__name__)
 

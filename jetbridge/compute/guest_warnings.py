@@ -13,7 +13,7 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import guest_warnings
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.guest_warning import MAX_CHARACTERS, MAX_PER_TOPIC, GuestWarning
+from jetbridge.model.guests.guest_warning import MAX_CHARACTERS, MAX_PER_TOPIC, GuestWarning
 from jetbridge.sentences.message import joined, styled
 
 logger = logging.getLogger(__name__)

@@ -23,7 +23,7 @@ from jetbridge.journey.spans import HopSpan, HopTracer
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import HopKind
-from jetbridge.model.recipe_report import RecipeReport
+from jetbridge.model.guests.recipe_report import RecipeReport
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient

@@ -9,7 +9,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.db import compute_nodes, fleet_health
 from jetbridge.db.compute_nodes import HostProblems
 from jetbridge.errors import HypervisorError, JetbridgeError
-from jetbridge.model.network_problems import BETWEEN_HOSTS, CUTTING_OFF
+from jetbridge.model.networks.network_problems import BETWEEN_HOSTS, CUTTING_OFF
 from jetbridge.sentences.prose import capitalized, with_fix
 from jetbridge.sentences.remedies import HELPER_FIX
 from jetbridge.virt.connection import HostFiles

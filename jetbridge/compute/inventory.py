@@ -23,7 +23,7 @@ from jetbridge.errors import DomainNotFound, HostNotFound, HypervisorError, Jetb
 from jetbridge.model.disk import fit_columns, is_uuid
 from jetbridge.model.host_platform import card_bars
 from jetbridge.model.host_reserve import MIN_RESERVE_MB, Promised, grown_reserve, reserve_of
-from jetbridge.model.routed import HOST_NETWORK
+from jetbridge.model.networks.routed import HOST_NETWORK
 from jetbridge.numa.networks import with_networks
 from jetbridge.numa.pages import ForeignMemory, HugeMemory, huge_memory, with_reserved_pages
 from jetbridge.pci.nvlink import find_board

@@ -16,11 +16,12 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import jobs, operations, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import BuildAborted, Conflict, JetbridgeError, ServerNotFound
-from jetbridge.model import job_report, kernel_panic
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import Eviction
-from jetbridge.model.job import Cause, JobState, ServerJob, after_report, cut_short, overdue_start
-from jetbridge.model.job_report import JobReport
+from jetbridge.model.guests import kernel_panic
+from jetbridge.model.jobs import job_report
+from jetbridge.model.jobs.job import Cause, JobState, ServerJob, after_report, cut_short, overdue_start
+from jetbridge.model.jobs.job_report import JobReport
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, TaskState
 from jetbridge.model.share import requested_shares

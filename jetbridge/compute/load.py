@@ -16,9 +16,19 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import guest_warnings, load
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
-from jetbridge.model import idle, xid
-from jetbridge.model.gpu_report import Watch, watched
-from jetbridge.model.load import TAIL_BYTES, Counters, Load, Meter, Sample, measure, measure_stopped, reports_load
+from jetbridge.model import idle
+from jetbridge.model.guests import xid
+from jetbridge.model.guests.gpu_report import Watch, watched
+from jetbridge.model.guests.load import (
+    TAIL_BYTES,
+    Counters,
+    Load,
+    Meter,
+    Sample,
+    measure,
+    measure_stopped,
+    reports_load,
+)
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.steps import idle_servers
 

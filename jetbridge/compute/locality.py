@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.numa.topology import GuestTopology, HostTopology
 from jetbridge.pci.guest_tree import Facts
 from jetbridge.sentences.message import own

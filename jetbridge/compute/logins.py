@@ -12,7 +12,7 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import actions, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
-from jetbridge.model.login_offer import LoginOffer, LoginState, after_reading, describe
+from jetbridge.model.guests.login_offer import LoginOffer, LoginState, after_reading, describe
 from jetbridge.model.server import Server
 from jetbridge.sentences.message import own
 from jetbridge.virt.holders import RUNNING

@@ -19,12 +19,12 @@ from jetbridge.compute.reporting.outdated import RefreshHost
 from jetbridge.db import lost_devices, notices, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import DeviceIdentityMismatch, JetbridgeError
-from jetbridge.model.causes import is_on
 from jetbridge.model.eviction import Eviction
 from jetbridge.model.footprint import releases_on_stop
 from jetbridge.model.needs import Overlap
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, TaskState
+from jetbridge.model.server_changes import is_on
 from jetbridge.model.workflow import storing
 from jetbridge.steps import evictions, lost_cards, workflows
 from jetbridge.steps.runner import StepRun

@@ -28,8 +28,8 @@ from jetbridge.model.disk import DiskKind, ServerNote, UnusedDisk, fit_columns, 
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import with_root_disk
 from jetbridge.model.image_use import images_of
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.routed import NETWORK_ID
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.connection import DomainInfo

@@ -11,7 +11,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict
 from jetbridge.model.backup import has_data
 from jetbridge.model.context import RequestContext
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.rpc import payloads, replies
 from jetbridge.sentences.message import own
 

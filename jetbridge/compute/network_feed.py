@@ -8,9 +8,9 @@ from dataclasses import dataclass
 
 from jetbridge.db import routed_state, wireguard_peers
 from jetbridge.db.engine import Database
-from jetbridge.model.host_network import NetworkUpdate
-from jetbridge.model.host_network_plan import Planner
-from jetbridge.model.routed import RoutedState
+from jetbridge.model.networks.host_network import NetworkUpdate
+from jetbridge.model.networks.host_network_plan import Planner
+from jetbridge.model.networks.routed import RoutedState
 
 POLL_SECONDS = 1.0
 

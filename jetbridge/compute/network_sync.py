@@ -13,9 +13,9 @@ from jetbridge.compute.network_feed import Planned
 from jetbridge.db import host_addresses, host_credentials, routed, wireguard_peers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import HypervisorError, JetbridgeError
-from jetbridge.model import host_network_plan as plan
-from jetbridge.model.host_network import KEY_PATTERN, HostFacts, LocalNetwork, Peer
-from jetbridge.model.routed import HOST_NETWORK, RoutedState
+from jetbridge.model.networks import host_network_plan as plan
+from jetbridge.model.networks.host_network import KEY_PATTERN, HostFacts, LocalNetwork, Peer
+from jetbridge.model.networks.routed import HOST_NETWORK, RoutedState
 
 if TYPE_CHECKING:
     from jetbridge.compute.host import AgentHost

@@ -11,8 +11,8 @@ from jetbridge.config.device_options import read_nvlink_options
 from jetbridge.db import pci_devices
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.cuda import Nvlink
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.cuda import Nvlink
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.model.nvlink_fit import ASK_ADMIN, ask_admin
 from jetbridge.pci import gpu_models
 from jetbridge.pci.iommu import Reports

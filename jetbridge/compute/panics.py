@@ -9,8 +9,8 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import guest_warnings as stored_warnings
 from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
-from jetbridge.model import kernel_panic
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests import kernel_panic
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.model.server import Server
 from jetbridge.sentences.message import own
 from jetbridge.steps import notice_events

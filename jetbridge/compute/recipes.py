@@ -12,8 +12,8 @@ from jetbridge.config.recipe_options import NO_MIRROR
 from jetbridge.db import servers
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.recipe_report import RecipeReport, after_reading
-from jetbridge.model.recipes import RECIPES_KEY, accepts_licence, requested
+from jetbridge.model.guests.recipe_report import RecipeReport, after_reading
+from jetbridge.model.guests.recipes import RECIPES_KEY, accepts_licence, requested
 from jetbridge.model.server import Server, TaskState
 from jetbridge.pci import gpu_models
 from jetbridge.virt.children import PCI_DEVICES

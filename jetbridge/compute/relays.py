@@ -7,7 +7,7 @@ from ipaddress import ip_address
 
 from jetbridge.compute.host import AgentHost
 from jetbridge.errors import InvalidConfiguration
-from jetbridge.model.network import is_loopback
+from jetbridge.model.networks.network import is_loopback
 from jetbridge.rpc import replies
 from jetbridge.tls.certificates import new_link_certificate
 from jetbridge.tls.pinned import KeyPair

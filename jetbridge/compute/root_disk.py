@@ -7,7 +7,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.errors import HypervisorError
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.model.server import Server
 from jetbridge.model.space import GIB
 from jetbridge.sentences.message import worded

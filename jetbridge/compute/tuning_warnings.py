@@ -5,7 +5,7 @@ from __future__ import annotations
 from jetbridge.compute import guest_warnings
 from jetbridge.compute.devices.base import HostView
 from jetbridge.compute.host import AgentHost
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.sentences.message import worded
 
 _UNTUNED = "started-without-tuning"

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from oslo_config import types
 
 from jetbridge.config.setting import integer, text
-from jetbridge.model.cuda import CUDA_13_BRANCH, NVIDIA_REPOSITORY
+from jetbridge.model.guests.cuda import CUDA_13_BRANCH, NVIDIA_REPOSITORY
 
 NO_MIRROR = "none"
 

@@ -8,7 +8,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import routed
 from jetbridge.db.codec import from_row, to_row
 from jetbridge.db.tables import destinations
-from jetbridge.model.way_out import Destination
+from jetbridge.model.networks.outbound_access import Destination
 
 _t = destinations.c
 

@@ -12,8 +12,8 @@ from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row, to_row
 from jetbridge.db.tables import floating_ips, floating_subnets
-from jetbridge.model.network import Subnet
-from jetbridge.model.routed import FloatingIp
+from jetbridge.model.networks.network import Subnet
+from jetbridge.model.networks.routed import FloatingIp
 
 _t, _s = floating_ips.c, floating_subnets.c
 _ALL = sa.select(floating_ips).order_by(_t.created_at, _t.id)

@@ -12,7 +12,7 @@ from jetbridge.db.holdings import ACCELERATOR, PCI, VGPU
 from jetbridge.db.tables import accelerators, device_holdings
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.device_category import Category, of_accelerator
-from jetbridge.model.gpu_state import is_gpu
+from jetbridge.model.guests.gpu_state import is_gpu
 from jetbridge.pci.assessment import is_for_compute
 
 _h = device_holdings.c

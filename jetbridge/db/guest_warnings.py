@@ -16,7 +16,7 @@ from jetbridge.db.batches import LookupQuery
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import claims, guest_warnings
 from jetbridge.model.claim import Role
-from jetbridge.model.guest_warning import NOTED, GuestWarning
+from jetbridge.model.guests.guest_warning import NOTED, GuestWarning
 from jetbridge.sentences.message import form_of, from_form
 
 _w, _c = guest_warnings.c, claims.c

@@ -12,7 +12,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import routed
 from jetbridge.db.codec import from_row, to_row
 from jetbridge.db.tables import compute_nodes, host_addresses
-from jetbridge.model.routed import HostAddress
+from jetbridge.model.networks.routed import HostAddress
 
 _t = host_addresses.c
 

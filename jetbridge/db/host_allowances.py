@@ -8,7 +8,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import routed
 from jetbridge.db.codec import from_row, to_row
 from jetbridge.db.tables import host_allowances
-from jetbridge.model.routed import HostAllowance
+from jetbridge.model.networks.routed import HostAllowance
 
 _t = host_allowances.c
 

@@ -14,7 +14,7 @@ from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, from_row
 from jetbridge.db.tables import virtual_interfaces
-from jetbridge.model.network import Plug
+from jetbridge.model.networks.network import Plug
 from jetbridge.model.server import NetworkRequest
 from jetbridge.pci.port import VnicType
 

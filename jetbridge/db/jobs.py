@@ -13,8 +13,8 @@ from sqlalchemy.engine import Connection
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded
 from jetbridge.db.tables import NOT_DELETED, instances, job_folders, job_texts
-from jetbridge.model.job import JobContent, JobState, ServerJob
-from jetbridge.model.job_folder import JobFolder
+from jetbridge.model.jobs.job import JobContent, JobState, ServerJob
+from jetbridge.model.jobs.job_folder import JobFolder
 
 _TIMES = ("submitted_at", "started_at", "ended_at")
 

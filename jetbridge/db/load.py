@@ -24,8 +24,8 @@ from jetbridge.db.tables import (
     server_load,
 )
 from jetbridge.model.device_category import Category
+from jetbridge.model.guests.load import HISTORY, Load, Sample, merged, step_of
 from jetbridge.model.idle import RELEASABLE, WARNING_ACTION, Idleness
-from jetbridge.model.load import HISTORY, Load, Sample, merged, step_of
 from jetbridge.model.operation import UNFINISHED
 
 

@@ -17,8 +17,8 @@ from jetbridge.db.connection import is_writer
 from jetbridge.db.paging import Page, scan
 from jetbridge.db.tables import ports
 from jetbridge.errors import Conflict, NotFound
-from jetbridge.model.network import Port
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.network import Port
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.pci.port import VnicType
 from jetbridge.pci.request import NumaPolicy
 

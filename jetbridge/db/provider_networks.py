@@ -13,7 +13,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import canonical, decoded, to_row
 from jetbridge.db.tables import networks
 from jetbridge.errors import Conflict, NotFound
-from jetbridge.model.network import Network
+from jetbridge.model.networks.network import Network
 
 _t = networks.c
 

@@ -12,7 +12,8 @@ from jetbridge.db import locks
 from jetbridge.db.codec import to_row
 from jetbridge.db.tables import destinations, networks, pending_adoption, routed_changes, routed_network
 from jetbridge.errors import Conflict
-from jetbridge.model.routed import (
+from jetbridge.model.networks.outbound_access import DEFAULT_DESTINATIONS
+from jetbridge.model.networks.routed import (
     DEFAULT_MTU,
     HOST_NETWORK,
     LIBVIRT_DEFAULT,
@@ -20,7 +21,6 @@ from jetbridge.model.routed import (
     NETWORK_ID,
     RoutedNetwork,
 )
-from jetbridge.model.way_out import DEFAULT_DESTINATIONS
 
 Kind = Literal["port", "group", "hosts"]
 

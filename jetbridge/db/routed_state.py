@@ -13,9 +13,9 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import destinations, host_addresses, host_allowances, routed, security_groups
 from jetbridge.db.batches import LookupQuery
 from jetbridge.db.tables import floating_ips, instances, port_security_groups, ports
-from jetbridge.model.guest_names import Naming, label_of
-from jetbridge.model.routed import RoutedPort, RoutedState
-from jetbridge.model.security_group import Rule, normalised
+from jetbridge.model.networks.guest_names import Naming, label_of
+from jetbridge.model.networks.routed import RoutedPort, RoutedState
+from jetbridge.model.networks.security_group import Rule, normalised
 
 T = TypeVar("T")
 

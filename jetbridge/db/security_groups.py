@@ -12,7 +12,7 @@ from jetbridge.db.batches import LookupQuery
 from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import from_row, to_row
 from jetbridge.db.tables import port_security_groups, security_group_rules, security_groups
-from jetbridge.model.security_group import Rule, SecurityGroup
+from jetbridge.model.networks.security_group import Rule, SecurityGroup
 
 _g, _r, _p = security_groups.c, security_group_rules.c, port_security_groups.c
 _GROUPS = sa.select(security_groups).order_by(_g.created_at, _g.id)

@@ -14,7 +14,7 @@ from jetbridge.db.codec import decoded
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.model.accelerator import AcceleratorCondition, AttachType
 from jetbridge.model.claim import Role
-from jetbridge.model.gpu_state import HeldGpu, is_gpu
+from jetbridge.model.guests.gpu_state import HeldGpu, is_gpu
 from jetbridge.pci.device import Condition
 
 _c, _d, _v, _k = tables.claims.c, tables.pci_devices.c, tables.vgpus.c, tables.vgpu_cards.c

@@ -23,9 +23,9 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import restored
 from jetbridge.model.hardware_version import VERSIONS
 from jetbridge.model.image_use import images_of
+from jetbridge.model.networks.routed import NETWORK_ID
+from jetbridge.model.networks.security_group import DEFAULT_GROUP, Rule, checked, default_group_id
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.routed import NETWORK_ID
-from jetbridge.model.security_group import DEFAULT_GROUP, Rule, checked, default_group_id
 from jetbridge.model.server import NetworkRequest, Server
 from jetbridge.model.share import requested_shares
 from jetbridge.pci.port import VnicType

@@ -42,9 +42,9 @@ from jetbridge.errors import ServerNotFound
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.claim import Role
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.guests.login_offer import LoginOffer
+from jetbridge.model.guests.recipe_report import RecipeReport
 from jetbridge.model.kept_disk import Remains
-from jetbridge.model.login_offer import LoginOffer
-from jetbridge.model.recipe_report import RecipeReport
 from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, TaskState, VmState
 from jetbridge.model.states import BUILD, DELETED, Transition
 from jetbridge.numa.topology import GuestTopology

@@ -8,7 +8,7 @@ from sqlalchemy.engine import Connection
 from jetbridge.db import routed
 from jetbridge.db.tables import wireguard_peers
 from jetbridge.errors import Conflict
-from jetbridge.model.host_network import Peer
+from jetbridge.model.networks.host_network import Peer
 
 _t = wireguard_peers.c
 _ALL = sa.select(_t.host, _t.public_key, _t.address, _t.port)

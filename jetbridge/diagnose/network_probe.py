@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from jetbridge.findings import ERROR, Finding
-from jetbridge.model.host_network import BRIDGE
-from jetbridge.model.network_problems import CUTTING_OFF, ProbeStep
+from jetbridge.model.networks.host_network import BRIDGE
+from jetbridge.model.networks.network_problems import CUTTING_OFF, ProbeStep
 from jetbridge.reasons import some
 
 _INPUT_FIX = f"look for a rule that drops input from {BRIDGE}, in `iptables -S INPUT` and `nft list ruleset`"

@@ -8,10 +8,10 @@ from contextlib import suppress
 
 from jetbridge.errors import DomainNotFound, HypervisorError
 from jetbridge.findings import ERROR, INFO, WARNING, Finding
-from jetbridge.model import refused_destinations
-from jetbridge.model.host_network import NetworkProblem
-from jetbridge.model.network_problems import CUTTING_OFF
-from jetbridge.model.routed import HOST_NETWORK
+from jetbridge.model.networks import refused_destinations
+from jetbridge.model.networks.host_network import NetworkProblem
+from jetbridge.model.networks.network_problems import CUTTING_OFF
+from jetbridge.model.networks.routed import HOST_NETWORK
 from jetbridge.reasons import some
 from jetbridge.sentences.prose import unclosed
 from jetbridge.virt.bad_items import log_bad_item

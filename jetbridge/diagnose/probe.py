@@ -11,7 +11,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.diagnose.machine import Hardware
 from jetbridge.diagnose.networks import network_problems
 from jetbridge.errors import JetbridgeError
-from jetbridge.model.host_network import NetworkProblem
+from jetbridge.model.networks.host_network import NetworkProblem
 from jetbridge.virt.connection import HostFiles, HypervisorConnection, HypervisorVersion
 from jetbridge.virt.guest import GuestSpec, parse_domain
 from jetbridge.virt.guest.definition import folder_of

@@ -9,9 +9,9 @@ from typing import Any
 
 from jetbridge.diagnose.guest_probe import Boot, GuestFunction
 from jetbridge.model.gpu_flavor import ALIAS_KEY
-from jetbridge.model.load import REPORT_KEY
+from jetbridge.model.guests.load import REPORT_KEY
+from jetbridge.model.guests.readiness import NO_PYTORCH
 from jetbridge.model.peer_access import PEER_KEY
-from jetbridge.model.readiness import NO_PYTORCH
 from jetbridge.model.waiting import PREEMPTIBLE_KEY
 from jetbridge.pci.alias import built_in_alias
 from jetbridge.pci.bars import size_of_bar

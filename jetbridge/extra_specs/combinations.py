@@ -10,8 +10,8 @@ from jetbridge.extra_specs.table import NIC_DIRECTIONS, VIDEO_WITH_RAM
 from jetbridge.model.capacity import disk_gb
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import RELEASE_KEY, releases_on_stop
+from jetbridge.model.guests.load import IDLE_KEY, REPORT_KEY, reports_load
 from jetbridge.model.idle import WARNING_KEY, WHEN_KEY
-from jetbridge.model.load import IDLE_KEY, REPORT_KEY, reports_load
 from jetbridge.model.time_limit import LIMIT_KEY, MAX_KEY, limit_seconds, parse_duration
 
 MAX_SERIAL_PORTS = 4

@@ -8,8 +8,8 @@ from functools import partial
 
 from jetbridge.extra_specs.key import BOOLEAN, TEXT, Conflict, Effect, Key, Syntax, Value, integer, matching, one_of
 from jetbridge.model.footprint import RELEASE_KEY
+from jetbridge.model.guests.load import IDLE_KEY, REPORT_KEY
 from jetbridge.model.idle import ALWAYS, WARNING_KEY, WHEN_KEY, WHEN_NEEDED
-from jetbridge.model.load import IDLE_KEY, REPORT_KEY
 from jetbridge.model.mobility import STAY_KEY
 from jetbridge.model.peer_access import PEER_KEY
 from jetbridge.model.time_limit import DURATION_SYNTAX, LIMIT_KEY, MAX_KEY, parse_duration

@@ -10,7 +10,7 @@ from typing import IO, cast
 
 from jetbridge import limits
 from jetbridge.errors import Invalid
-from jetbridge.model.job_folder import NOTES, RECORDS, path_problem
+from jetbridge.model.jobs.job_folder import NOTES, RECORDS, path_problem
 
 _MAX_HEADER_BYTES = 16 << 10
 _MAX_HEADER_FIELDS = 64

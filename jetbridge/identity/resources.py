@@ -18,8 +18,8 @@ from jetbridge.identity.overrides import Account
 from jetbridge.identity.views import user_view
 from jetbridge.model.image import Image
 from jetbridge.model.local_volume import LocalVolume
+from jetbridge.model.networks.routed import FloatingIp
 from jetbridge.model.reservation import Reservation
-from jetbridge.model.routed import FloatingIp
 from jetbridge.model.server import Server
 from jetbridge.model.user import PROJECT, USER, stable_id
 from jetbridge.views.user_resources import OwnedResource, OwnedServer, UserResources

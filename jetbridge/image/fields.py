@@ -13,8 +13,8 @@ from jetbridge.errors import Conflict, Forbidden, Invalid
 from jetbridge.image.access import require_visibility
 from jetbridge.image.formats import DISK_FORMATS
 from jetbridge.model.context import RequestContext
+from jetbridge.model.guests.prepared_image import Prepared
 from jetbridge.model.image import Image, ImageStatus, Visibility
-from jetbridge.model.prepared_image import Prepared
 from jetbridge.policy.engine import require
 
 CONTAINER_FORMATS = ("bare", "ami", "aki", "ari")

@@ -8,9 +8,9 @@ from jetbridge.errors import Conflict
 from jetbridge.image.catalog import ImageCatalog
 from jetbridge.model import firmware
 from jetbridge.model.context import RequestContext
+from jetbridge.model.guests.prepared_image import SERVER_KEY, Prepared, is_nvidia
 from jetbridge.model.image import Image, ImageStatus, Visibility
 from jetbridge.model.image_fit import prepared_among
-from jetbridge.model.prepared_image import SERVER_KEY, Prepared, is_nvidia
 
 _MAX_NAME = 255
 

@@ -15,8 +15,8 @@ from jetbridge.errors import Conflict, NotFound
 from jetbridge.image.client import ImageClient
 from jetbridge.image.store import ImageDirectory
 from jetbridge.model.context import RequestContext
+from jetbridge.model.guests.prepared_image import PREFIX as PREPARED_PREFIX
 from jetbridge.model.image import Image, ImageStatus, Visibility
-from jetbridge.model.prepared_image import PREFIX as PREPARED_PREFIX
 from jetbridge.model.server import Server
 
 # Properties that describe the original image's data, not the guest.

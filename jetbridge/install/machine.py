@@ -26,7 +26,7 @@ from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWO
 from jetbridge.install.shipped import DEFAULT_STATE, program
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.gpu_flavor import HostSize
-from jetbridge.model.subnet_choice import free_subnet, overlap, parse_subnet
+from jetbridge.model.networks.subnet_choice import free_subnet, overlap, parse_subnet
 from jetbridge.service.host_process import own_credential
 from jetbridge.service.statedir import DATABASE_NOTE, StateDir, make_state_dir
 from jetbridge.virt.folders import untraversable_parent

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from enum import StrEnum
 
-from jetbridge.model.gpu_state import is_gpu
+from jetbridge.model.guests.gpu_state import is_gpu
 from jetbridge.pci.gpu_models import is_nvswitch
 from jetbridge.pci.used import is_drive
 from jetbridge.pci.wiring import Wiring

@@ -10,7 +10,7 @@ from typing import Any
 
 from jetbridge.model.hardware_version import ORIGINAL
 from jetbridge.model.local_volume import LocalVolume
-from jetbridge.model.security_group import Rule
+from jetbridge.model.networks.security_group import Rule
 
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import RELEASE_KEY
-from jetbridge.model.load import REPORT_KEY
+from jetbridge.model.guests.load import REPORT_KEY
 from jetbridge.model.waiting import PREEMPTIBLE_KEY
 
 ALIAS_KEY = "pci_passthrough:alias"

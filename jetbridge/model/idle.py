@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from jetbridge.limits import POSTPONED_DAYS
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.load import BUSY_PERCENT, IDLE_KEY, Sample
+from jetbridge.model.guests.load import BUSY_PERCENT, IDLE_KEY, Sample
 from jetbridge.model.server import VmState
 from jetbridge.model.time_limit import parse_duration
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from jetbridge.model import login_name
-from jetbridge.model.cuda import Generation
 from jetbridge.model.firmware import is_copy_of_a_disk
+from jetbridge.model.guests import login_name
+from jetbridge.model.guests.cuda import Generation
+from jetbridge.model.guests.prepared_image import Prepared, family_of, generation, is_nvidia
 from jetbridge.model.image import Image, Visibility
-from jetbridge.model.prepared_image import Prepared, family_of, generation, is_nvidia
 from jetbridge.views.capacity import FlavorCapacity
 
 _GIB = 1 << 30

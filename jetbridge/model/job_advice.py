@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from jetbridge.model import kernel_panic
+from jetbridge.model.guests import kernel_panic
 from jetbridge.model.server import Server
 
 _ENDS_A_JOB = frozenset(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from jetbridge.model.login_offer import LoginOffer
+from jetbridge.model.guests.login_offer import LoginOffer
 from jetbridge.model.server import NetworkRequest, Server
 from jetbridge.model.space import GIB, Space
 

@@ -10,8 +10,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from jetbridge.errors import Invalid
-from jetbridge.model import recipes
 from jetbridge.model.backup import BACKUP_KEY
+from jetbridge.model.guests import recipes
 from jetbridge.model.server import Server
 from jetbridge.pci.parsing import lenient_bool, nearest, strict_bool
 

@@ -6,8 +6,8 @@ import enum
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from jetbridge.model.guests.login_offer import rescue_advice
 from jetbridge.model.hardware_version import LATEST
-from jetbridge.model.login_offer import rescue_advice
 from jetbridge.model.server import Footprint, Server, VmState
 
 

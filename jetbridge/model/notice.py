@@ -6,7 +6,7 @@ A notice is keyed by its event, and is written in the transaction of its cause: 
 reservation's review. An action without a workflow calls ``record_action`` of ``steps/notice_events.py``.
 
 ``Notice.recipients`` is the one rule for who is told. A row stores only the ID of the person who caused it, and the
-name is added when it is read or sent. Nothing withdraws a notice: ``steps/notice_truth.py`` decides whether it still
+name is added when it is read or sent. Nothing withdraws a notice: ``steps/current_notices.py`` decides whether it still
 holds.
 """
 

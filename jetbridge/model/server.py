@@ -10,11 +10,11 @@ from typing import Literal
 
 from jetbridge.model.block_device import BlockDevice, BlockDeviceState
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.guests.login_offer import LoginOffer
+from jetbridge.model.guests.recipe_report import RecipeReport
 from jetbridge.model.hardware_version import ORIGINAL
-from jetbridge.model.job import JobState, ServerJob
-from jetbridge.model.login_offer import LoginOffer
-from jetbridge.model.network import Plug
-from jetbridge.model.recipe_report import RecipeReport
+from jetbridge.model.jobs.job import JobState, ServerJob
+from jetbridge.model.networks.network import Plug
 from jetbridge.pci.port import VnicType
 
 FULL_DISK = "The guest is paused because its host's disk is full. It resumes by itself when space is freed."

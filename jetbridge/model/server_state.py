@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from jetbridge.model import kernel_panic
+from jetbridge.model.guests import kernel_panic
 from jetbridge.model.server import Server, VmState
 from jetbridge.views.guests import GuestStatus
 from jetbridge.views.states import ReadinessState, ServerStateName, TaskStateName, VmStateName

@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 
 from jetbridge.model.eviction import shelves_at_limit
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.guests.load import IDLE_KEY, reports_load
 from jetbridge.model.idle import WARNING_KEY, WHEN_KEY
-from jetbridge.model.load import IDLE_KEY, reports_load
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import LIMIT_KEY, MAX_KEY, has_limit, parse_duration

@@ -10,8 +10,8 @@ from itertools import chain, islice
 from jetbridge.db import freed_addresses, lost_disks, needed, ports
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
-from jetbridge.model.host_network import GATEWAY_MAC
-from jetbridge.model.routed import NETWORK_ID, RoutedNetwork
+from jetbridge.model.networks.host_network import GATEWAY_MAC
+from jetbridge.model.networks.routed import NETWORK_ID, RoutedNetwork
 
 _LOOKUPS = 16
 """How many candidates are looked up one by one, before all addresses in use are read."""

@@ -28,9 +28,9 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, PortBindingFailed, PortInUse
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import DEVICE_OWNER, Binding, Network, NewPort, Port, network_id
-from jetbridge.model.routed import HOST_NETWORK, LIBVIRT_DEFAULT, NETWORK_ID
-from jetbridge.model.security_group import NO_GROUP
+from jetbridge.model.networks.network import DEVICE_OWNER, Binding, Network, NewPort, Port, network_id
+from jetbridge.model.networks.routed import HOST_NETWORK, LIBVIRT_DEFAULT, NETWORK_ID
+from jetbridge.model.networks.security_group import NO_GROUP
 from jetbridge.model.server import NetworkRequest
 from jetbridge.network import addresses, floating, groups
 from jetbridge.network.nics import DEFAULT

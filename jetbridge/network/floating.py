@@ -12,10 +12,10 @@ from jetbridge.db import floating_ips as rows
 from jetbridge.db import freed_addresses, host_addresses, ports, routed
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound, NotSupported
-from jetbridge.model import offers
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import Network, Subnet
-from jetbridge.model.routed import NETWORK_ID, FloatingIp, RoutedNetwork
+from jetbridge.model.networks import floating_ranges
+from jetbridge.model.networks.network import Network, Subnet
+from jetbridge.model.networks.routed import NETWORK_ID, FloatingIp, RoutedNetwork
 from jetbridge.quota import networks as quota
 from jetbridge.quota.resources import FLOATING_IP, SUBNET
 from jetbridge.reasons import counted, some
@@ -39,7 +39,7 @@ def offer(conn: Connection, network: Network, subnet: Subnet) -> None:
     if len(others) == len(stored):
         limits.OFFERS.check([*others, subnet])
         quota.require_room(conn, network.project_id, {SUBNET: 1})
-    offers.check(subnet, others, host_addresses.known(conn), require_routed(conn, "floating IPs"))
+    floating_ranges.check(subnet, others, host_addresses.known(conn), require_routed(conn, "floating IPs"))
     _require_unallocated(conn, subnet.id, kept=subnet)
     rows.save_subnet(conn, network.id, subnet)
 
@@ -70,15 +70,15 @@ def allocate(conn: Connection, network: Network, wanted: FloatingIp) -> Floating
     subnets = [each for each in rows.subnets(conn).get(network.id, ()) if wanted.subnet_id in ("", each.id)]
     if wanted.subnet_id and not subnets:
         raise Invalid(f"Network {network.name} has no subnet {wanted.subnet_id}. Leave subnet_id out.")
-    if wanted.address and not any(offers.has(each, wanted.address) for each in subnets):
+    if wanted.address and not any(floating_ranges.has(each, wanted.address) for each in subnets):
         raise Invalid(
             f"{wanted.address} is not offered on network {network.name}. `jetbridge network show` lists what is."
         )
     quota.require_room(conn, wanted.project_id, {FLOATING_IP: 1})
     # A host may have got an offered address since.
-    taken = rows.addresses(conn).union(offers.owners(host_addresses.known(conn)))
+    taken = rows.addresses(conn).union(floating_ranges.owners(host_addresses.known(conn)))
     withheld = freed_addresses.withheld(conn, wanted.project_id)
-    offered = ((address, subnet) for subnet in subnets for address in offers.addresses(subnet))
+    offered = ((address, subnet) for subnet in subnets for address in floating_ranges.addresses(subnet))
     if found := _choose(
         (each for each in offered if each[0] not in taken and wanted.address in ("", each[0])), withheld
     ):
@@ -135,11 +135,11 @@ def _check_port(conn: Connection, floating: FloatingIp, port_id: str, fixed_ip: 
     other = rows.of_ports(conn, [port_id]).get(port_id)
     if other is not None and other.id != floating.id:
         raise Conflict(f"Port {port_id} already has the floating IP {other.address}. Remove that one first.")
-    if floating.address in offers.owners(host_addresses.known(conn)):
+    if floating.address in floating_ranges.owners(host_addresses.known(conn)):
         raise Conflict(f"A host or its gateway now has the address {floating.address}. Create another floating IP.")
 
 
 def _require_unallocated(conn: Connection, subnet_id: str, kept: Subnet | None = None) -> None:
     held = [each.address for each in rows.listing(conn) if each.subnet_id == subnet_id]
-    if lost := [address for address in held if kept is None or not offers.has(kept, address)]:
+    if lost := [address for address in held if kept is None or not floating_ranges.has(kept, address)]:
         raise Conflict(f"Projects hold the floating IPs {some(lost)}. Delete them with `openstack floating ip delete`.")

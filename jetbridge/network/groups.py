@@ -13,9 +13,9 @@ from jetbridge.db import security_groups as rows
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import Port
-from jetbridge.model.routed import NETWORK_ID
-from jetbridge.model.security_group import (
+from jetbridge.model.networks.network import Port
+from jetbridge.model.networks.routed import NETWORK_ID
+from jetbridge.model.networks.security_group import (
     DEFAULT_GROUP,
     NO_GROUP,
     Rule,

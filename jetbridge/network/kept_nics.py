@@ -12,8 +12,8 @@ from dataclasses import replace
 from jetbridge.db import interfaces, needed, routed, security_groups
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound
-from jetbridge.model.routed import NETWORK_ID
-from jetbridge.model.security_group import NO_GROUP
+from jetbridge.model.networks.routed import NETWORK_ID
+from jetbridge.model.networks.security_group import NO_GROUP
 from jetbridge.model.server import NetworkRequest, Server
 from jetbridge.network import addresses
 from jetbridge.network.ports import Ports

@@ -5,7 +5,7 @@ from __future__ import annotations
 from jetbridge.db import routed
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid
-from jetbridge.model.routed import DEFAULT_MTU
+from jetbridge.model.networks.routed import DEFAULT_MTU
 
 MAX_MTU = 9000
 

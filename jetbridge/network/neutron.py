@@ -12,8 +12,8 @@ from urllib.parse import quote
 from jetbridge.config.settings import Settings
 from jetbridge.errors import Invalid, NetworkServiceFailed, NotFound, NotSupported, PortBindingFailed, PortInUse
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import DEVICE_OWNER, Binding, Network, NewPort, Port, Subnet
-from jetbridge.model.security_group import NO_GROUP
+from jetbridge.model.networks.network import DEVICE_OWNER, Binding, Network, NewPort, Port, Subnet
+from jetbridge.model.networks.security_group import NO_GROUP
 from jetbridge.network.neutron_client import NeutronClient, retried, status_of
 from jetbridge.pci.port import VnicType, without_binding
 from jetbridge.pci.request import NumaPolicy

@@ -8,8 +8,8 @@ from typing import Literal
 
 from jetbridge.errors import Forbidden, Invalid, NotSupported, PortInUse
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import Network, Port
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.network import Network, Port
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest
 from jetbridge.network.ports import Ports, may_see, visible_network, visible_networks, visible_port
 from jetbridge.pci.port import PHYSICAL_VNICS, VnicType, request_of_port

@@ -7,7 +7,7 @@ from typing import Protocol
 
 from jetbridge.errors import NotFound
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import Binding, Network, NewPort, Port
+from jetbridge.model.networks.network import Binding, Network, NewPort, Port
 
 
 class Ports(Protocol):

@@ -15,9 +15,9 @@ from jetbridge.db.connection import Connection, is_writer
 from jetbridge.db.paging import EVERYTHING
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.model.disk import GroupNote, NicNote, ServerNote
-from jetbridge.model.network import Port
-from jetbridge.model.routed import NETWORK_ID
-from jetbridge.model.security_group import NO_GROUP, SecurityGroup, effect
+from jetbridge.model.networks.network import Port
+from jetbridge.model.networks.routed import NETWORK_ID
+from jetbridge.model.networks.security_group import NO_GROUP, SecurityGroup, effect
 from jetbridge.model.server import NetworkRequest
 from jetbridge.network import addresses
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from jetbridge.errors import PortBindingFailed
-from jetbridge.model.network import Network, Plug, Port
+from jetbridge.model.networks.network import Network, Plug, Port
 from jetbridge.pci.port import VnicType
 
 SUPPORTED = {

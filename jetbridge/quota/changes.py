@@ -11,9 +11,9 @@ from datetime import timedelta
 from jetbridge.db import notices, quotas
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.model.causes import caused_by
 from jetbridge.model.context import RequestContext
 from jetbridge.model.notice import Kind, Notice, event_of
+from jetbridge.model.server_changes import caused_by
 from jetbridge.reasons import some
 from jetbridge.sentences import Sentence
 

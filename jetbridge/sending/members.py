@@ -7,9 +7,9 @@ from collections.abc import Mapping, Sequence
 from jetbridge.db import choices
 from jetbridge.db.engine import Database
 from jetbridge.identity.authenticator import Authenticator
-from jetbridge.model.causes import with_names
 from jetbridge.model.context import RequestContext
 from jetbridge.model.notice import Notice
+from jetbridge.model.server_changes import with_names
 from jetbridge.model.user import USER
 from jetbridge.policy.engine import allowed
 

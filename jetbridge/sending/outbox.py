@@ -34,7 +34,7 @@ from jetbridge.model.sending import (
 from jetbridge.sending import messages, targets, transport
 from jetbridge.sending.failures import Failure
 from jetbridge.sending.members import Members
-from jetbridge.steps.notice_truth import still_true
+from jetbridge.steps.current_notices import still_true
 
 logger = logging.getLogger(__name__)
 

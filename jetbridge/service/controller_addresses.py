@@ -7,7 +7,7 @@ from contextlib import suppress
 from jetbridge.db import compute_nodes, host_addresses, routed
 from jetbridge.db.engine import Database
 from jetbridge.errors import HostNotFound
-from jetbridge.model import host_network_plan as plan
+from jetbridge.model.networks import host_network_plan as plan
 from jetbridge.virt.routed.lan import Lan
 
 

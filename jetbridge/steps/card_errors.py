@@ -11,7 +11,7 @@ from jetbridge.db import card_errors, locks, notices
 from jetbridge.db.card_errors import Card, CardError
 from jetbridge.db.connection import Connection
 from jetbridge.formats.pci_ids import product_name
-from jetbridge.model import xid
+from jetbridge.model.guests import xid
 from jetbridge.model.notice import NEWS_FOR, Kind, Notice, event_of, for_owner
 from jetbridge.model.server import Server
 from jetbridge.pci.survey import Records

@@ -14,8 +14,8 @@ from jetbridge.formats.archive import FIRMWARE_FLAVOR_KEYS, ExportedFlavor, Expo
 from jetbridge.model.block_device import BlockDevice
 from jetbridge.model.footprint import restored
 from jetbridge.model.hardware_version import EXPORT_PROPERTY
-from jetbridge.model.routed import NETWORK_ID, shown_name
-from jetbridge.model.security_group import DEFAULT_GROUP
+from jetbridge.model.networks.routed import NETWORK_ID, shown_name
+from jetbridge.model.networks.security_group import DEFAULT_GROUP
 from jetbridge.model.server import Server
 
 

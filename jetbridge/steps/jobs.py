@@ -12,7 +12,7 @@ from jetbridge.model import states
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import GUEST_USER, Eviction
 from jetbridge.model.failure import NO_ROOM, failure_code
-from jetbridge.model.job import Cause, JobContent, JobState, ServerJob, after_restore, cut_short
+from jetbridge.model.jobs.job import Cause, JobContent, JobState, ServerJob, after_restore, cut_short
 from jetbridge.model.notice import Kind, for_owner
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server

@@ -15,11 +15,11 @@ from jetbridge.db import notices, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.model import states
-from jetbridge.model.causes import caused_by
 from jetbridge.model.context import RequestContext
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.notice import Kind, Notice, event_of, for_owner
 from jetbridge.model.server import Server
+from jetbridge.model.server_changes import caused_by
 from jetbridge.reasons import some
 from jetbridge.sentences import Sentence
 from jetbridge.sentences.template import Value

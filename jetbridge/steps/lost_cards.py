@@ -11,10 +11,10 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.lost_devices import LostDevice
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.jsonform import to_json
-from jetbridge.model.causes import is_on
 from jetbridge.model.host_search import HostSearch
 from jetbridge.model.notice import MAX_OPEN_PER_KIND, NEWS_FOR, Kind, Notice, event_of, for_owner
 from jetbridge.model.server import Footprint, Server
+from jetbridge.model.server_changes import is_on
 from jetbridge.model.workflow import CLAIM_AND_START, storing
 from jetbridge.pci.lost_cards import is_lost, new_equals, working
 from jetbridge.pci.survey import Records

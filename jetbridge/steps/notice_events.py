@@ -1,4 +1,4 @@
-"""Records what has happened to a server, in the transaction that does it. ``model/causes.py`` decides what is news."""
+"""Records what has happened to a server, in the transaction that does it. ``model/server_changes.py`` decides what is news."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from jetbridge.db import actions, notices, restore_holds, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import NotFound
-from jetbridge.model import causes, states
+from jetbridge.model import server_changes, states
 from jetbridge.model.context import RequestContext
 from jetbridge.model.failure import RESTORED, failure_code
-from jetbridge.model.job import JobState
+from jetbridge.model.jobs.job import JobState
 from jetbridge.model.new_values import new_value
 from jetbridge.model.notice import MIN_LEAD, NEVER_SEEN, Kind, for_owner
 from jetbridge.model.operation import Operation
@@ -39,7 +39,7 @@ def action_ended(conn: Connection, server: Server, operation: Operation, details
     workflow, now = WORKFLOWS[operation.kind], utcnow()
     if is_deleting(server) and not workflow.deletes:
         return
-    if details.action in causes.STARTS and _has_waited(conn, server, details):
+    if details.action in server_changes.STARTS and _has_waited(conn, server, details):
         if details.error is None:
             _started(conn, server, details, now)
         elif not details.cancelled and operation.step != REQUEUE:
@@ -64,13 +64,15 @@ def server_changed(conn: Connection, caller: RequestContext, server: Server, act
     now = utcnow()
     until = stop_warnings.end_of_turn(conn, server, now) if action in _CHANGE_THE_DEADLINE else None
     said = Sentence.of("changed.server", action=action, value=new_value(server, action), at=now, until=until, **fields)
-    joint_notices.add(conn, for_owner(server, Kind.CHANGED, causes.caused_by(caller, said), now, caller.request_id))
+    joint_notices.add(
+        conn, for_owner(server, Kind.CHANGED, server_changes.caused_by(caller, said), now, caller.request_id)
+    )
 
 
 def server_imported(conn: Connection, caller: RequestContext, uuid: str, saved_at: str) -> None:
     """Report a server that was made for its owner from a backup or an export. ``saved_at`` is that file's own text."""
     server, now = servers.get(conn, uuid, deleted_too=True), utcnow()
-    sentence = causes.caused_by(caller, Sentence.of("changed.imported", at=now))
+    sentence = server_changes.caused_by(caller, Sentence.of("changed.imported", at=now))
     with suppress(ValueError):
         if datetime(1970, 1, 1) < (saved := datetime.strptime(saved_at, "%Y-%m-%dT%H:%M:%SZ")) <= now:
             sentence = sentence.with_fields(saved=saved)
@@ -79,16 +81,16 @@ def server_imported(conn: Connection, caller: RequestContext, uuid: str, saved_a
 
 def server_deleted(conn: Connection, server: Server, caller: RequestContext) -> None:
     now = utcnow()
-    sentence = causes.caused_by(caller, Sentence.of("changed.server", action=states.DELETE.name, at=now))
+    sentence = server_changes.caused_by(caller, Sentence.of("changed.server", action=states.DELETE.name, at=now))
     notices.add(conn, for_owner(server, Kind.DELETED, sentence, now, caller.request_id))
 
 
 def state_observed(conn: Connection, before: Server, *, powered_off: bool) -> None:
     """Report the state in which a host has found a guest. A restored record differs without anything having happened."""
     server, now = servers.get(conn, before.uuid), utcnow()
-    if server.has_open_job and not causes.is_on(server):  # the job's notice follows
+    if server.has_open_job and not server_changes.is_on(server):  # the job's notice follows
         return
-    news = causes.of_guest(before, server, powered_off=powered_off)
+    news = server_changes.of_guest(before, server, powered_off=powered_off)
     ends_job = server.has_open_job and server.vm_state is VmState.STOPPED  # the job's notice follows
     if news and not ends_job and restore_holds.of_server(conn, server) is None:
         may_flap = before.paused_on_full_disk or server.paused_on_full_disk
@@ -107,7 +109,7 @@ def guest_panicked(conn: Connection, uuid: str) -> None:
 
 def end_turn_if_off(conn: Connection, server: Server) -> None:
     """Forget who asked for the server's turn, after its last notice."""
-    if server.asker_id and server.task_state is None and not (causes.is_on(server) or server.has_open_job):
+    if server.asker_id and server.task_state is None and not (server_changes.is_on(server) or server.has_open_job):
         servers.update(conn, server.uuid, asker_id=None)
 
 
@@ -129,7 +131,7 @@ def before_restore(conn: Connection) -> None:
 
 
 def _report(conn: Connection, server: Server, details: Details, now: datetime) -> None:
-    news = causes.of_action(server, details)
+    news = server_changes.of_action(server, details)
     if news and not _completes_stop(conn, server, details):
         until = stop_warnings.end_of_turn(conn, server, now) if news.kind is Kind.STARTED else None
         value = None if details.error else new_value(server, details.action)
@@ -166,7 +168,7 @@ def _has_long_limit(server: Server) -> bool:
 def _started(conn: Connection, server: Server, details: Details, now: datetime) -> None:
     sentence = Sentence.of("started.after_wait", at=now, until=stop_warnings.end_of_turn(conn, server, now))
     if details.caller.user == server.asker_id:
-        sentence = causes.caused_by(details.caller, sentence.with_fields(asked=True))
+        sentence = server_changes.caused_by(details.caller, sentence.with_fields(asked=True))
     notices.add(conn, for_owner(server, Kind.STARTED, sentence, now, details.request_id))
 
 
@@ -180,7 +182,7 @@ def _did_not_start(
 ) -> None:
     sentence = Sentence.of(failure_code(workflow, details), action=details.action, at=now)
     if by is not None:
-        sentence = causes.caused_by(by, sentence)
+        sentence = server_changes.caused_by(by, sentence)
     if details.error_code == RESTORED:  # it may have started since the backup, and have newer data
         sentence = sentence.with_fields(remedy="ask_admin")
     elif workflow.creates:

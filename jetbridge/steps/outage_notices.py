@@ -10,11 +10,11 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.model import states
-from jetbridge.model.causes import is_on
 from jetbridge.model.notice import Kind, Notice, for_owner
 from jetbridge.model.server import Server, TaskState
+from jetbridge.model.server_changes import is_on
 from jetbridge.sentences import Sentence
-from jetbridge.steps.notice_truth import still_true
+from jetbridge.steps.current_notices import still_true
 
 HOST_DOWN = Sentence.of("unavailable.host_down", own_host=True)
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from jetbridge.db import holdings, images, notices, servers, wanted_servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.model import causes
+from jetbridge.model import server_changes
 from jetbridge.model.context import RequestContext
 from jetbridge.model.notice import Kind, for_owner
 from jetbridge.model.server import Server
@@ -40,6 +40,6 @@ def announce(
     ``project`` names the one to which the server has moved. Only its owner there is told.
     """
     now, code = utcnow(), "changed.project" if project else "changed.owner"
-    sentence = causes.caused_by(caller, Sentence.of(code, owner=owner_name, project=project, at=now))
+    sentence = server_changes.caused_by(caller, Sentence.of(code, owner=owner_name, project=project, at=now))
     notice = for_owner(server, Kind.GIVEN, sentence, now, caller.request_id)
     joint_notices.add(conn, replace(notice, asker_id=None if project else former_id))

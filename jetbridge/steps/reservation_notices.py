@@ -11,10 +11,10 @@ from jetbridge.db import locks, notices, reservation_members, reservations, serv
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
-from jetbridge.model.causes import caused_by
 from jetbridge.model.context import RequestContext
 from jetbridge.model.notice import Kind, Notice, event_of, for_owner
 from jetbridge.model.reservation import Reservation
+from jetbridge.model.server_changes import caused_by
 from jetbridge.sentences import Sentence
 from jetbridge.steps import joint_notices
 from jetbridge.steps.notice_events import LOCK

@@ -21,7 +21,7 @@ from jetbridge.db.compute_nodes import ComputeNode
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, HypervisorError, JetbridgeError, ServerNotFound, UnknownDestination
-from jetbridge.model import causes, states
+from jetbridge.model import server_changes, states
 from jetbridge.model.admission import obstacle
 from jetbridge.model.context import RequestContext
 from jetbridge.model.failure import failure_code, state_after_failure
@@ -166,8 +166,8 @@ def _start_action(
     actions.start_event(conn, uuid, context.request_id, event, host=None if workflow.long else server.host)
     details = replace(operation.fields, error=None, error_code=None, has_token=bool(context.token))
     details.context, details.action = replace(context, token=None).to_message(), transition.name
-    details.was_on = causes.is_on(server)
-    if (asker_id := causes.asker_after(server, details)) != server.asker_id:
+    details.was_on = server_changes.is_on(server)
+    if (asker_id := server_changes.asker_after(server, details)) != server.asker_id:
         servers.update(conn, uuid, asker_id=asker_id)
     return go_to(conn, server, operation, details, step)
 

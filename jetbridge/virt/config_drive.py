@@ -12,8 +12,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from jetbridge.errors import Invalid
-from jetbridge.model.network import Network
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.network import Network
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.model.server import Server
 from jetbridge.virt.in_guest.boot_hook import NO_LOOPBACK_NAME, OWN_NAME, SHARE_LIST, vendor_data
 from jetbridge.virt.network_data import network_data

@@ -10,7 +10,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from jetbridge.errors import HypervisorError
-from jetbridge.model.load import TAIL_BYTES, Counters
+from jetbridge.model.guests.load import TAIL_BYTES, Counters
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.storage import LOAD_REPORTS
 

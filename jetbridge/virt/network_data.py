@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from ipaddress import ip_network
 from typing import Any
 
-from jetbridge.model.network import Network, Subnet
+from jetbridge.model.networks.network import Network, Subnet
 from jetbridge.model.server import NetworkRequest
 
 

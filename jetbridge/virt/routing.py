@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Protocol
 
-from jetbridge.model.host_network import HostFacts, NetworkProblem, NetworkUpdate
-from jetbridge.model.network_problems import ProbeStep
-from jetbridge.model.refused_destinations import Refusal
+from jetbridge.model.networks.host_network import HostFacts, NetworkProblem, NetworkUpdate
+from jetbridge.model.networks.network_problems import ProbeStep
+from jetbridge.model.networks.refused_destinations import Refusal
 
 
 class Routing(Protocol):

@@ -13,7 +13,7 @@ import sys
 from dataclasses import asdict, dataclass
 
 from jetbridge.errors import HypervisorError
-from jetbridge.model.network import Plug
+from jetbridge.model.networks.network import Plug
 from jetbridge.virt.helper import Helper
 
 TIMEOUT_SECONDS = 180

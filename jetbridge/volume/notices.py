@@ -5,10 +5,10 @@ from __future__ import annotations
 from jetbridge.db import notices
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.model.causes import caused_by
 from jetbridge.model.context import RequestContext
 from jetbridge.model.local_volume import LocalVolume
 from jetbridge.model.notice import Kind, Notice, event_of
+from jetbridge.model.server_changes import caused_by
 from jetbridge.sentences import Sentence
 
 

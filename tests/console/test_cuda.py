@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from jetbridge.model.recipes import RECIPES_KEY
+from jetbridge.model.guests.recipes import RECIPES_KEY
 from tests.console.steps import boot_as, check_layout, sign_in
 from tests.system import recipes
 from tests.system.moves import Guest

@@ -7,8 +7,8 @@ import pytest
 import yaml
 from playwright.sync_api import expect
 
-from jetbridge.model.prepared_image import Prepared
-from jetbridge.model.recipes import LICENCE_KEY, RECIPES_KEY
+from jetbridge.model.guests.prepared_image import Prepared
+from jetbridge.model.guests.recipes import LICENCE_KEY, RECIPES_KEY
 from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import (
     accept_licence,

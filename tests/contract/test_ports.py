@@ -20,7 +20,7 @@ from jetbridge.errors import (
     PortInUse,
 )
 from jetbridge.model.context import ADMIN_ID, RequestContext
-from jetbridge.model.network import Binding, Network, NewPort, Port
+from jetbridge.model.networks.network import Binding, Network, NewPort, Port
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.neutron import NeutronPorts
 from jetbridge.network.nics import NicRequest, choose

@@ -22,10 +22,10 @@ from jetbridge.install.plan import CONFIG, HOST_UNIT, UNITS
 from jetbridge.install.shipped import shipped_text
 from jetbridge.model.disk import ServerNote
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.host_network import LocalNetwork, LocalPort, NetworkState
 from jetbridge.model.image import Image, ImageStatus
+from jetbridge.model.networks.host_network import LocalNetwork, LocalPort, NetworkState
+from jetbridge.model.networks.routed import HOST_NETWORK
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.service import ballast
 from jetbridge.service.statedir import StateDir
 from jetbridge.virt.disks import STORAGE_ID

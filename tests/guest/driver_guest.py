@@ -9,7 +9,7 @@ import subprocess
 from email.utils import formatdate
 from typing import NamedTuple
 
-from jetbridge.model.recipes import GPU_DRIVER
+from jetbridge.model.guests.recipes import GPU_DRIVER
 from jetbridge.virt.in_guest.recipe_script import Downloads, recipe_script
 from lab.cache import run
 from lab.driver_parts import guest_root

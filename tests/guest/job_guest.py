@@ -6,7 +6,7 @@ import subprocess
 from pathlib import Path
 from uuid import uuid4
 
-from jetbridge.model.job_report import read_report
+from jetbridge.model.jobs.job_report import read_report
 from jetbridge.virt.in_guest.recipe_script import GuestJob, recipe_script
 from lab.cache import PROJECT
 from lab.job_parts import CONDA, conda, systemd_root

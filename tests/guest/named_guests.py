@@ -10,10 +10,10 @@ import dns.exception
 import dns.message
 import dns.query
 
-from jetbridge.model.guest_names import SEARCH_DOMAIN, Naming
-from jetbridge.model.host_network import BRIDGE
-from jetbridge.model.routed import RoutedPort, RoutedState
-from jetbridge.model.security_group import SecurityGroup, default_group_id, initial_rules
+from jetbridge.model.networks.guest_names import SEARCH_DOMAIN, Naming
+from jetbridge.model.networks.host_network import BRIDGE
+from jetbridge.model.networks.routed import RoutedPort, RoutedState
+from jetbridge.model.networks.security_group import SecurityGroup, default_group_id, initial_rules
 from jetbridge.virt.in_guest.boot_hook import OWN_NAME
 from lab.routed_hosts import NETWORK, site
 from tests.guest.installed import until

@@ -7,7 +7,7 @@ files already, which saves minutes of emulation; test_recipes.py installs them. 
 import os
 from pathlib import Path
 
-from jetbridge.model.load import REPORT_KEY
+from jetbridge.model.guests.load import REPORT_KEY
 from lab.recipe_packages import FOLDER, NVIDIA_CARD, image_with_packages
 from tests.guest.installed import Machine
 from tests.guest.members import ADDRESS, NETWORK

@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.model.host_network import BRIDGE, WIREGUARD
-from jetbridge.model.routed import HostAddress, RoutedPort, RoutedState
-from jetbridge.model.security_group import Rule
+from jetbridge.model.networks.host_network import BRIDGE, WIREGUARD
+from jetbridge.model.networks.routed import HostAddress, RoutedPort, RoutedState
+from jetbridge.model.networks.security_group import Rule
 from jetbridge.virt.routed import echo, wireguard
 from jetbridge.virt.routed.lan import Lan
 from lab.routed_hosts import NETWORK, site

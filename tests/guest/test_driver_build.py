@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.model.recipes import GPU_DRIVER
+from jetbridge.model.guests.recipes import GPU_DRIVER
 from jetbridge.virt.in_guest.recipe_script import recipe_script
 from lab.cache import run
 from lab.debian import CODENAMES, mirror

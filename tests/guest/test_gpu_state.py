@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.model import xid
-from jetbridge.model.load import REPORT_KEY
+from jetbridge.model.guests import xid
+from jetbridge.model.guests.load import REPORT_KEY
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.guest.pci_routes import route_to
 from jetbridge.virt.guest.spec import GuestAddress

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from jetbridge.jsonform import to_json
-from jetbridge.model.guest_names import Naming
-from jetbridge.model.host_network import BRIDGE, LocalNetwork, LocalPort, Member, NetworkUpdate, tap_name
+from jetbridge.model.networks.guest_names import Naming
+from jetbridge.model.networks.host_network import BRIDGE, LocalNetwork, LocalPort, Member, NetworkUpdate, tap_name
 from lab.private_host import private_host
 from tests.guest.installed import until
 
@@ -27,7 +27,7 @@ echo systemd-resolve:x:64990:64990::/:/bin/false >>/etc/passwd; echo systemd-res
 mkdir -p /run/systemd"""
 AGENT = f"""import json, sys
 from jetbridge.jsonform import from_json
-from jetbridge.model.host_network import NetworkUpdate
+from jetbridge.model.networks.host_network import NetworkUpdate
 from jetbridge.virt.libvirt.connection import LibvirtConnection
 connection = LibvirtConnection("qemu:///system", "gpubox", "state")
 connection.routing.apply(from_json(NetworkUpdate, json.loads(sys.argv[1])))

@@ -8,7 +8,7 @@ import pytest
 
 from jetbridge.errors import HypervisorError
 from jetbridge.model.fleet import FleetDevice, FleetHost
-from jetbridge.model.load import REPORT_KEY, TAIL_BYTES
+from jetbridge.model.guests.load import REPORT_KEY, TAIL_BYTES
 from jetbridge.model.space import GIB
 from jetbridge.model.volume import LOCAL, VolumeConnection
 from jetbridge.virt.children import PCI_DEVICES

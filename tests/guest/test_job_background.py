@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from jetbridge.model import job_report
+from jetbridge.model.jobs import job_report
 from jetbridge.virt.in_guest.recipe_script import GuestJob, recipe_script
 from tests.guest.job_guest import UNTIL_RESULT, PlainGuest
 from tests.system.released_agents import PREVIOUS_RELEASE, unpack

@@ -14,7 +14,7 @@ import dns.message
 import dns.rcode
 import pytest
 
-from jetbridge.model.guest_names import MAX_CONNECTIONS, MAX_PENDING_QUERIES, QUERIES_PER_SECOND, QUERY_BURST
+from jetbridge.model.networks.guest_names import MAX_CONNECTIONS, MAX_PENDING_QUERIES, QUERIES_PER_SECOND, QUERY_BURST
 from jetbridge.virt.routed import names
 from jetbridge.virt.routed.keeper import Keeper
 from lab.routed_hosts import NETWORK

@@ -4,8 +4,8 @@ import subprocess
 
 import pytest
 
-from jetbridge.model.routed import RoutedPort, RoutedState
-from jetbridge.model.security_group import Rule
+from jetbridge.model.networks.routed import RoutedPort, RoutedState
+from jetbridge.model.networks.security_group import Rule
 from jetbridge.virt.routed import echo
 from jetbridge.virt.routed.lan import Lan
 from lab.routed_hosts import NETWORK, site

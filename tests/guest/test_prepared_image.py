@@ -8,7 +8,7 @@ import shlex
 
 import pytest
 
-from jetbridge.model.recipes import JUPYTER_PORT, JUPYTER_TOKEN, NVIDIA
+from jetbridge.model.guests.recipes import JUPYTER_PORT, JUPYTER_TOKEN, NVIDIA
 from lab.cache import LabError
 from lab.recipe_packages import FOLDER
 from tests.guest.manual_lines import GUIDE, TUTORIAL, line_of, write_torch_wheel

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.model.cuda import compute_of
+from jetbridge.model.guests.cuda import compute_of
 from jetbridge.virt.in_guest.shell import source
 from lab.driver_parts import libcuda_550, libcuda_595, torch_runtime
 

@@ -11,7 +11,7 @@ import textwrap
 import pytest
 
 from jetbridge.client.job_folder import pack
-from jetbridge.model.job_report import JobReport, log_text, read_report
+from jetbridge.model.jobs.job_report import JobReport, log_text, read_report
 from jetbridge.virt.in_guest.recipe_script import GuestJob, recipe_script
 from lab.cache import PROJECT
 from lab.job_parts import CONDA

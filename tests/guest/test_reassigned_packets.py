@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import partial
 
 from jetbridge.db import routed
-from jetbridge.model.guest_names import SEARCH_DOMAIN
+from jetbridge.model.networks.guest_names import SEARCH_DOMAIN
 from lab.routed_hosts import NETWORK, Guest
 from tests.guest.named_guests import named_site, own_files, resolved
 from tests.system.cloud import fleet, gpu, host, running

@@ -9,8 +9,8 @@ from urllib.parse import parse_qs, urlsplit
 import httpx
 import pytest
 
-from jetbridge.model.load import REPORT_KEY
-from jetbridge.model.recipes import JUPYTER_PORT, LICENCE_KEY, RECIPES_KEY
+from jetbridge.model.guests.load import REPORT_KEY
+from jetbridge.model.guests.recipes import JUPYTER_PORT, LICENCE_KEY, RECIPES_KEY
 from lab.recipe_packages import NVIDIA_CARD, image_with_packages
 from tests.guest.commands import follow
 from tests.guest.installed import Machine, until

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from jetbridge.cli.admin.image_script import chosen_script
-from jetbridge.model.prepared_image import read_progress
-from jetbridge.model.recipes import SCRIPT
+from jetbridge.model.guests.prepared_image import read_progress
+from jetbridge.model.guests.recipes import SCRIPT
 from jetbridge.virt.in_guest.prepare_script import prepare_script
 from lab.research_parts import debian_13_packages, debian_13_wheels
 from lab.stand_in_driver import package

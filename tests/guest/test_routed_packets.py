@@ -18,12 +18,12 @@ import pytest
 
 from jetbridge.errors import HypervisorError
 from jetbridge.limits import PORT_CONNECTIONS
-from jetbridge.model.guest_names import Naming
-from jetbridge.model.host_network import BRIDGE, WIREGUARD
-from jetbridge.model.refused_destinations import MAX_LISTED, MAX_RECORDED
-from jetbridge.model.routed import HostAllowance, RoutedPort, RoutedState
-from jetbridge.model.security_group import Rule, SecurityGroup, default_group_id, initial_rules
-from jetbridge.model.way_out import DEFAULT_DESTINATIONS, Destination
+from jetbridge.model.networks.guest_names import Naming
+from jetbridge.model.networks.host_network import BRIDGE, WIREGUARD
+from jetbridge.model.networks.outbound_access import DEFAULT_DESTINATIONS, Destination
+from jetbridge.model.networks.refused_destinations import MAX_LISTED, MAX_RECORDED
+from jetbridge.model.networks.routed import HostAllowance, RoutedPort, RoutedState
+from jetbridge.model.networks.security_group import Rule, SecurityGroup, default_group_id, initial_rules
 from lab.routed_hosts import NETWORK, Namespace, site
 from tests.guest.installed import until
 

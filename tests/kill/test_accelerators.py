@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from jetbridge.model.network import network_id
+from jetbridge.model.networks.network import network_id
 from jetbridge.steps.observer import Moment
 from tests.kill.steps import PART_MOMENTS
 from tests.system.accelerators import HOSTS, Accelerators

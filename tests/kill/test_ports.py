@@ -8,7 +8,7 @@ from typing import Any
 import httpx
 import pytest
 
-from jetbridge.model.network import network_id
+from jetbridge.model.networks.network import network_id
 from jetbridge.steps.observer import Moment
 from tests.kill.joined import Outage
 from tests.kill.steps import PART_MOMENTS, kill_point_id, kill_points

@@ -8,7 +8,7 @@ from contextlib import contextmanager, suppress
 import httpx
 import pytest
 
-from jetbridge.model.network import network_id
+from jetbridge.model.networks.network import network_id
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data, write_data

@@ -86,10 +86,10 @@ FAULTS = {
         seed=3,
     ),
     "a_notice_names_a_person_of_another_project": Fault(
-        "jetbridge/model/causes.py", "not (across_projects or", "not (True or", "learns of", seed=3
+        "jetbridge/model/server_changes.py", "not (across_projects or", "not (True or", "learns of", seed=3
     ),
     "a_preemption_has_no_notice": Fault(
-        "jetbridge/model/causes.py",
+        "jetbridge/model/server_changes.py",
         "if cause is None or",
         "if cause is None or details.preempted or",
         "by preemption has 0 notices",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from pathlib import Path
 
-from jetbridge.model.recipes import GPU_DRIVER, JUPYTER, RECIPES_KEY
+from jetbridge.model.guests.recipes import GPU_DRIVER, JUPYTER, RECIPES_KEY
 from jetbridge.virt.xml import parse_xml
 from tests.long.activities import activity
 from tests.long.scene import Scene

@@ -9,7 +9,7 @@ import yaml
 from jetbridge.cli.main import run
 from jetbridge.errors import NetworkServiceFailed
 from jetbridge.identity.limits import UnifiedLimits
-from jetbridge.model.network import Binding
+from jetbridge.model.networks.network import Binding
 from jetbridge.network.neutron import NeutronPorts
 from tests.connections import connected
 from tests.openstack.services import PASSWORD

@@ -9,10 +9,10 @@ from pathlib import Path
 
 from jetbridge.db import host_addresses, ports, routed_state, security_groups, wireguard_peers
 from jetbridge.db.engine import Database
-from jetbridge.model.host_network import Peer
-from jetbridge.model.host_network_plan import Planner
-from jetbridge.model.network import Port
-from jetbridge.model.routed import NETWORK_ID, HostAddress
+from jetbridge.model.networks.host_network import Peer
+from jetbridge.model.networks.host_network_plan import Planner
+from jetbridge.model.networks.network import Port
+from jetbridge.model.networks.routed import NETWORK_ID, HostAddress
 from jetbridge.virt.routed.keeper import Keeper
 from jetbridge.virt.routed.store import Store
 

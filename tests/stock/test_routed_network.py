@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.model.host_network import BRIDGE, tap_name
+from jetbridge.model.networks.host_network import BRIDGE, tap_name
 from jetbridge.virt.routed.bridge import LIBVIRT_STATUS
 from lab.stock_host import reboot
 from tests.stock.guests import BOOTED, IGNORES_POWER_BUTTON, act

@@ -3,7 +3,7 @@
 import base64
 import json
 
-from jetbridge.model.recipes import RECIPES_KEY
+from jetbridge.model.guests.recipes import RECIPES_KEY
 from tests.system.moves import Guest, flavor
 
 

@@ -5,7 +5,7 @@ from functools import partial
 
 from jetbridge.db import routed, routed_state
 from jetbridge.db.engine import Database
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.routed import NETWORK_ID
 from tests.system.cloud import fleet, gpu, host
 from tests.system.teams import Teams
 

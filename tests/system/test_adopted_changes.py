@@ -3,7 +3,7 @@
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.model.network import network_id
+from jetbridge.model.networks.network import network_id
 from tests.system.cloud import T4, fleet, gpu, host
 from tests.system.drives import add_iso, cds_in, insert
 from tests.system.moves import Guest, check_audit, post

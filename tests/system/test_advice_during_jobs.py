@@ -4,8 +4,8 @@ import pytest
 
 from jetbridge.compute import guest_warnings
 from jetbridge.compute.operations import volumes as volume_steps
-from jetbridge.model.guest_warning import GuestWarning
-from jetbridge.model.readiness import CODES
+from jetbridge.model.guests.guest_warning import GuestWarning
+from jetbridge.model.guests.readiness import CODES
 from tests.system import recipes
 from tests.system.cloud import fleet, gpu, host
 from tests.system.jobs import Jobs

@@ -11,7 +11,7 @@ from jetbridge.cli.main import run
 from jetbridge.config.overrides import apply_overrides
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
-from jetbridge.model.load import REPORT_KEY
+from jetbridge.model.guests.load import REPORT_KEY
 from tests.servers import fmpm
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.moves import KINDS, delete_all, every_kind, post, prepare

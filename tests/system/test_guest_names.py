@@ -6,7 +6,7 @@ import json
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.model.guest_names import ProjectNames
+from jetbridge.model.networks.guest_names import ProjectNames
 from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from jetbridge.virt.in_guest.boot_hook import OWN_NAME

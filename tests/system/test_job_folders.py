@@ -21,7 +21,7 @@ from jetbridge import limits
 from jetbridge.api.middleware import large_bodies
 from jetbridge.config.settings import Settings
 from jetbridge.db.tables import metadata
-from jetbridge.model.job_folder import NOTES, JobFolder
+from jetbridge.model.jobs.job_folder import NOTES, JobFolder
 from jetbridge.service import ballast
 from jetbridge.virt.in_guest import job_unpack
 from jetbridge.virt.in_guest.recipe_script import job_on

@@ -24,7 +24,7 @@ from jetbridge.hostlink import wire
 from jetbridge.hostlink.calls import CALLS
 from jetbridge.hostlink.frames import CONTROL_FRAMES
 from jetbridge.hostlink.wire import Message
-from jetbridge.model.network import network_id
+from jetbridge.model.networks.network import network_id
 from jetbridge.service.joined.bus import SessionBus
 from jetbridge.service.joined.hosts import JoinedHosts
 from jetbridge.virt.connection import DomainInfo, HypervisorEvent, NetworkInfo

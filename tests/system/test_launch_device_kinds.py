@@ -2,7 +2,7 @@
 
 import pytest
 
-from jetbridge.model.recipes import LICENCE_KEY, RECIPES_KEY
+from jetbridge.model.guests.recipes import LICENCE_KEY, RECIPES_KEY
 from tests.system.cloud import T4, fleet, gpu, host
 from tests.system.laptops import Site, properties
 from tests.system.teams import with_users

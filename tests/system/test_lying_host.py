@@ -12,7 +12,7 @@ import pytest
 
 from jetbridge.config.settings import Settings
 from jetbridge.db.tables import metadata
-from jetbridge.model.network import network_id
+from jetbridge.model.networks.network import network_id
 from jetbridge.virt.connection import LinkLost
 from jetbridge.virt.folders import NOTE_FILE
 from jetbridge.virt.guest import mdevs_of

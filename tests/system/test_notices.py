@@ -10,8 +10,8 @@ import sqlalchemy as sa
 from jetbridge.config.settings import Settings
 from jetbridge.db import notices
 from jetbridge.db.clock import utcnow
+from jetbridge.steps.current_notices import still_true
 from jetbridge.steps.notice_events import action_ended
-from jetbridge.steps.notice_truth import still_true
 from tests.servers.databases import SERVERS
 from tests.system import clock
 from tests.system.cloud import SEPARATE, Cloud, fleet, gpu, host, running

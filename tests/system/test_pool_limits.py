@@ -9,7 +9,7 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.db import mobility, servers
 from jetbridge.model.mobility import DEFAULT_COPY_RATE, MIN_MEASURED_BYTES
-from jetbridge.model.network import network_id
+from jetbridge.model.networks.network import network_id
 from tests.system.cloud import T4, T4_ALIAS, fleet, gpu, host, running
 from tests.system.guest_state import TPM, attach_disk, tpm_file
 from tests.system.moves import V100, Guest, check_agreement, delete_all, flavor, post

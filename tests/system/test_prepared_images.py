@@ -10,7 +10,7 @@ import sys
 
 import pytest
 
-from jetbridge.model.recipes import LICENCE_KEY, NVIDIA, RECIPES_KEY
+from jetbridge.model.guests.recipes import LICENCE_KEY, NVIDIA, RECIPES_KEY
 from tests.system import recipes
 from tests.system.cloud import T4, fleet, gpu, host, running
 from tests.system.firmware import add_image

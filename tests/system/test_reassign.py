@@ -5,7 +5,7 @@ import json
 import pytest
 from fastapi.routing import iter_route_contexts
 
-from jetbridge.model.security_group import default_group_id
+from jetbridge.model.networks.security_group import default_group_id
 from jetbridge.model.user import stable_id
 from tests.connections import connected
 from tests.servers.neutron import neutron

@@ -6,7 +6,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.image.store import TINY_ID
-from jetbridge.model.recipes import LICENCE_KEY, RECIPES_KEY
+from jetbridge.model.guests.recipes import LICENCE_KEY, RECIPES_KEY
 from tests.system.cloud import running
 from tests.system.moves import delete_all, flavor
 from tests.system.recipes import boot, codes, drive_files, reports, script_of, view

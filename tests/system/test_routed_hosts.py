@@ -10,8 +10,8 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.db.snapshot import keep_revocations
 from jetbridge.model.fleet import FailSpec
-from jetbridge.model.host_network import FilterRule, tap_name
-from jetbridge.model.routed import HOST_NETWORK
+from jetbridge.model.networks.host_network import FilterRule, tap_name
+from jetbridge.model.networks.routed import HOST_NETWORK
 from tests.system.cloud import fleet, host
 from tests.system.joined import JoinedCloud
 from tests.system.teams import Teams, with_users

@@ -5,8 +5,8 @@ import json
 import pytest
 
 from jetbridge.cli.main import run
-from jetbridge.model.routed import NETWORK_ID
-from jetbridge.model.security_group import effect
+from jetbridge.model.networks.routed import NETWORK_ID
+from jetbridge.model.networks.security_group import effect
 from jetbridge.service.restore import restore_backup
 from jetbridge.virt.folders import NOTE_FILE
 from tests.system import routed

@@ -6,7 +6,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.cli.shared.failures import NOT_FOUND, USAGE
-from jetbridge.model.routed import LIBVIRT_DEFAULT_ID, NETWORK_ID, SUBNET_ID
+from jetbridge.model.networks.routed import LIBVIRT_DEFAULT_ID, NETWORK_ID, SUBNET_ID
 from tests.system import routed
 from tests.system.clients import openstack_client
 from tests.system.cloud import running

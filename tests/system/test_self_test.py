@@ -10,7 +10,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.cli.shared.failures import NOT_FOUND, USAGE
-from jetbridge.model.prepared_image import Prepared
+from jetbridge.model.guests.prepared_image import Prepared
 from tests.system import moves
 from tests.system.cloud import fleet, gpu, host
 from tests.system.firmware import add_image

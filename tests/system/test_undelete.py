@@ -10,7 +10,7 @@ import pytest
 
 from jetbridge.api.compute.server_deletes import keep_seconds
 from jetbridge.config.settings import Settings
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.routed import NETWORK_ID
 from tests.system import drives, routed
 from tests.system.cloud import fleet, gpu, host, running
 from tests.system.guest_state import EPHEMERAL, boot_uefi, firmware_state

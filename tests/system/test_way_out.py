@@ -8,9 +8,9 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.cli.shared.failures import NOT_FOUND, USAGE
 from jetbridge.db.clock import utcnow
-from jetbridge.model.host_network import GATEWAY_MAC, Passage
-from jetbridge.model.refused_destinations import Refusal
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.host_network import GATEWAY_MAC, Passage
+from jetbridge.model.networks.refused_destinations import Refusal
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.service.backup import write_backup
 from jetbridge.service.restore import restore_backup
 from tests.system import routed

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from jetbridge.model.readiness import INSTALL_FABRIC_MANAGER
+from jetbridge.model.guests.readiness import INSTALL_FABRIC_MANAGER
 
 pytestmark = pytest.mark.skipif(shutil.which("apt-get") is None, reason="needs apt")
 

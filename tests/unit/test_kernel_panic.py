@@ -2,7 +2,7 @@
 
 import pytest
 
-from jetbridge.model.kernel_panic import has_panicked, has_panicked_since
+from jetbridge.model.guests.kernel_panic import has_panicked, has_panicked_since
 
 BOOT = "[    0.000000] Linux version 6.1.0\n[  OK  ] Started ssh.service.\n\ntrain login: "
 BEGIN = "[   81.500000] Kernel panic - not syncing: Fatal exception\n[   81.600000] Kernel Offset: disabled\n"

@@ -5,11 +5,11 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from jetbridge.model import login_name
-from jetbridge.model.cuda import Generation, compute_of, generation_of
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.gpu_state import GpuStatus, HeldGpu, State
-from jetbridge.model.readiness import (
+from jetbridge.model.guests import login_name
+from jetbridge.model.guests.cuda import Generation, compute_of, generation_of
+from jetbridge.model.guests.gpu_state import GpuStatus, HeldGpu, State
+from jetbridge.model.guests.readiness import (
     CODES,
     compute,
     driver_warnings,
@@ -18,8 +18,8 @@ from jetbridge.model.readiness import (
     recipe_statuses,
     with_driver_recipe,
 )
-from jetbridge.model.recipe_report import RecipeReport, after_reading
-from jetbridge.model.recipes import RECIPES_KEY
+from jetbridge.model.guests.recipe_report import RecipeReport, after_reading
+from jetbridge.model.guests.recipes import RECIPES_KEY
 from jetbridge.model.server import PowerState, Server, VmState
 
 START = datetime(2027, 1, 1)

@@ -17,7 +17,7 @@ from jetbridge.api.services import ApiServices
 from jetbridge.errors import Invalid, TooLarge
 from jetbridge.files.space import measure
 from jetbridge.formats import job_archive
-from jetbridge.model.job_folder import MAX_NAME_BYTES, is_folder_name
+from jetbridge.model.jobs.job_folder import MAX_NAME_BYTES, is_folder_name
 from jetbridge.model.space import MIB
 
 _STORED_COPIES = 3

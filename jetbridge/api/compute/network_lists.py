@@ -16,7 +16,7 @@ from jetbridge.api.network.views import floating_views
 from jetbridge.api.policy import needs
 from jetbridge.db import floating_ips, security_groups
 from jetbridge.errors import NotFound
-from jetbridge.model.routed import FloatingIp
+from jetbridge.model.networks.routed import FloatingIp
 from jetbridge.network import floating, groups
 
 

@@ -14,8 +14,8 @@ from jetbridge.api.network.views import group_views
 from jetbridge.db import security_groups
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NetworkServiceFailed, NotFound
-from jetbridge.model.routed import NETWORK_ID
-from jetbridge.model.security_group import DEFAULT_GROUP, SecurityGroup, default_group_id
+from jetbridge.model.networks.routed import NETWORK_ID
+from jetbridge.model.networks.security_group import DEFAULT_GROUP, SecurityGroup, default_group_id
 from jetbridge.model.server import Server
 from jetbridge.network import groups
 from jetbridge.network.nics import ResolvedNic

@@ -8,7 +8,7 @@ from typing import Any
 
 from jetbridge.db import floating_ips, routed
 from jetbridge.db.connection import Connection
-from jetbridge.model.routed import LIBVIRT_DEFAULT_ID, NETWORK_ID, shown_name
+from jetbridge.model.networks.routed import LIBVIRT_DEFAULT_ID, NETWORK_ID, shown_name
 from jetbridge.model.server import Server, VmState
 
 

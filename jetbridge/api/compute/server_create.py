@@ -37,17 +37,17 @@ from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound, PortInUs
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.model.cds import NO_CDS, Cds
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.guest_names import default_hostname
+from jetbridge.model.guests.load import reports_load
 from jetbridge.model.hardware_version import LATEST
 from jetbridge.model.image import Image
-from jetbridge.model.job import JobContent
-from jetbridge.model.load import reports_load
+from jetbridge.model.jobs.job import JobContent
 from jetbridge.model.mobility import check_stay_property
+from jetbridge.model.networks.guest_names import default_hostname
+from jetbridge.model.networks.routed import NETWORK_ID
+from jetbridge.model.networks.security_group import default_group_id
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import check_reservation_hint
-from jetbridge.model.routed import NETWORK_ID
-from jetbridge.model.security_group import default_group_id
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.model.share import requested_shares
 from jetbridge.model.time_limit import format_duration, stated_seconds

@@ -15,7 +15,7 @@ from jetbridge.api.network.requests import Ipv4Address, write
 from jetbridge.db import floating_ips, ports
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, NotFound
-from jetbridge.model.routed import NETWORK_ID, FloatingIp
+from jetbridge.model.networks.routed import NETWORK_ID, FloatingIp
 from jetbridge.model.server import Server
 from jetbridge.network import floating
 

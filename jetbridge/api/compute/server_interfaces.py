@@ -28,8 +28,8 @@ from jetbridge.errors import (
     NotFound,
     ServiceUnavailable,
 )
+from jetbridge.model.networks.routed import NETWORK_ID, SUBNET_ID
 from jetbridge.model.operation import Operation
-from jetbridge.model.routed import NETWORK_ID, SUBNET_ID
 from jetbridge.model.server import NetworkRequest, Server
 from jetbridge.model.timeouts import pinning_seconds
 from jetbridge.model.workflow import Details, storing

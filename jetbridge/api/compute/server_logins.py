@@ -20,8 +20,8 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
 from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.identity.users import hash_password
+from jetbridge.model.guests.login_offer import KeyPair, describe, next_offer, rescue_advice
 from jetbridge.model.image import Image
-from jetbridge.model.login_offer import KeyPair, describe, next_offer, rescue_advice
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import ACTIONS
 from jetbridge.sentences.message import own

@@ -12,7 +12,7 @@ from jetbridge.api.call import Call
 from jetbridge.errors import DeviceProfileError
 from jetbridge.model.accelerator import DeviceProfile
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.network import Port
+from jetbridge.model.networks.network import Port
 from jetbridge.model.request_group import RequestGroup
 from jetbridge.network.nics import ResolvedNic
 from jetbridge.pci.port import ACCELERATOR_VNICS

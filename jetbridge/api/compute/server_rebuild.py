@@ -29,8 +29,8 @@ from jetbridge.extra_specs.server_properties import refuse_flavor_keys
 from jetbridge.image.fields import BASE, READ_ONLY
 from jetbridge.image.snapshots import Snapshots, describe
 from jetbridge.model import states
+from jetbridge.model.guests.load import reports_load
 from jetbridge.model.image import Image
-from jetbridge.model.load import reports_load
 from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Server

@@ -31,8 +31,8 @@ from jetbridge.api.fields import _no_boolean as no_boolean
 from jetbridge.api.microversions import Version, check_request
 from jetbridge.db.servers import Changes
 from jetbridge.errors import Invalid
-from jetbridge.model.job import JobContent
-from jetbridge.model.job_folder import JobFolder
+from jetbridge.model.jobs.job import JobContent
+from jetbridge.model.jobs.job_folder import JobFolder
 
 MAX_SERVERS = limits.SERVERS.maximum
 MAX_TAGS = limits.SERVER_TAGS.maximum

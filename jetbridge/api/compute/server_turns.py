@@ -28,7 +28,7 @@ from jetbridge.db.connection import Connection
 from jetbridge.errors import JetbridgeError
 from jetbridge.model import refusals
 from jetbridge.model.admission import Facts, as_error, under_way
-from jetbridge.model.job import JobContent
+from jetbridge.model.jobs.job import JobContent
 from jetbridge.model.mobility import STAY_KEY
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec

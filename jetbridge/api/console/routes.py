@@ -42,8 +42,8 @@ from jetbridge.image.access import may_delete
 from jetbridge.image.store import TINY_ID
 from jetbridge.model.context import RequestContext
 from jetbridge.model.image import Image, ImageStatus, Visibility
-from jetbridge.model.network import Network
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.network import Network
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.model.server import Server
 from jetbridge.model.time_limit import Timer, has_limit
 from jetbridge.network.ports import visible_networks

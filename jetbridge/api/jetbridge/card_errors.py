@@ -13,7 +13,7 @@ from jetbridge.api.results import returns
 from jetbridge.db import card_errors, compute_nodes
 from jetbridge.db.card_errors import Card, CardError
 from jetbridge.formats.pci_ids import product_name
-from jetbridge.model import xid
+from jetbridge.model.guests import xid
 from jetbridge.views.devices import CardErrorList, CardErrors, CardErrorView
 
 router = APIRouter(prefix=PREFIX)

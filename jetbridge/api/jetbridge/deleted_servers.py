@@ -42,9 +42,9 @@ from jetbridge.model import kept_disk
 from jetbridge.model.capacity import capacity_refusals, disk_gb
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.footprint import data_only, reduced, without_request
+from jetbridge.model.networks.security_group import default_group_id
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.security_group import default_group_id
 from jetbridge.model.server import Footprint, NetworkRequest, Server
 from jetbridge.model.workflow.lifecycle import UNDELETE
 from jetbridge.network import kept_nics

@@ -11,13 +11,13 @@ from jetbridge.db import guest_warnings, load, lost_devices, server_gpus
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.formats.pci_ids import product_name
-from jetbridge.model import gpu_state, kernel_panic, readiness
 from jetbridge.model.context import RequestContext
-from jetbridge.model.gpu_report import MAX_SILENCE, ReportedGpu, gpus_in
-from jetbridge.model.gpu_state import GpuStatus, HeldGpu
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests import gpu_state, kernel_panic, readiness
+from jetbridge.model.guests.gpu_report import MAX_SILENCE, ReportedGpu, gpus_in
+from jetbridge.model.guests.gpu_state import GpuStatus, HeldGpu
+from jetbridge.model.guests.guest_warning import GuestWarning
+from jetbridge.model.guests.recipes import RECIPES
 from jetbridge.model.job_advice import sparing_job
-from jetbridge.model.recipes import RECIPES
 from jetbridge.model.server import Footprint, PowerState, Server
 from jetbridge.views.guests import GuestCause, GuestGpu, GuestState, GuestWarningView
 

@@ -19,8 +19,8 @@ from jetbridge.image import prepared
 from jetbridge.image.access import require_change
 from jetbridge.image.firmware import firmware_of
 from jetbridge.model.firmware import PROPERTY
+from jetbridge.model.guests.prepared_image import CARD, Prepared
 from jetbridge.model.image import Image, ImageStatus
-from jetbridge.model.prepared_image import CARD, Prepared
 from jetbridge.views.images import DetectedFirmware, ImagePublication
 
 router = APIRouter(prefix=PREFIX)

@@ -15,8 +15,8 @@ from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.db import jobs
 from jetbridge.errors import NotFound
-from jetbridge.model import job_report
-from jetbridge.model.job import ServerJob
+from jetbridge.model.jobs import job_report
+from jetbridge.model.jobs.job import ServerJob
 from jetbridge.views.jobs import JobResult, JobView, SubmittedJob
 
 router = APIRouter(prefix=PREFIX)

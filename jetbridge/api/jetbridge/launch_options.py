@@ -17,9 +17,9 @@ from jetbridge.image.store import TINY_ID
 from jetbridge.limits import JOB_FOLDER
 from jetbridge.model import image_fit, launch
 from jetbridge.model.firmware import is_copy_of_a_disk
+from jetbridge.model.guests.prepared_image import Prepared
 from jetbridge.model.image import Image, ImageStatus, Visibility
-from jetbridge.model.prepared_image import Prepared
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.network.ports import visible_networks
 from jetbridge.views.capacity import FlavorCapacity
 from jetbridge.views.launch import LaunchDefaults, LaunchFlavor, LaunchImage, LaunchNetwork, LaunchOptions

@@ -18,8 +18,8 @@ from jetbridge.db import load
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid
+from jetbridge.model.guests.load import HISTORY, IDLE_KEY, STEP, Load, reports_load
 from jetbridge.model.idle import MAX_POSTPONEMENT, idle_limit, releases_always
-from jetbridge.model.load import HISTORY, IDLE_KEY, STEP, Load, reports_load
 from jetbridge.model.server import PowerState, Server, TaskState
 from jetbridge.model.time_limit import format_duration, parse_duration
 from jetbridge.steps import idle_servers, notice_events

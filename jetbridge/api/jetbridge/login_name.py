@@ -8,7 +8,7 @@ from jetbridge.api.services import ApiServices
 from jetbridge.db import request_specs
 from jetbridge.errors import JetbridgeError
 from jetbridge.model.context import RequestContext
-from jetbridge.model.login_name import of_name, of_properties
+from jetbridge.model.guests.login_name import of_name, of_properties
 from jetbridge.model.server import Server
 
 _MAX_IMAGES = 4

@@ -28,11 +28,11 @@ from jetbridge.db import (
 )
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound, NotSupported
-from jetbridge.model import offers, way_out
-from jetbridge.model.network import Network, Subnet
-from jetbridge.model.routed import HostAllowance, RoutedNetwork
-from jetbridge.model.security_group import MAX_PORT
-from jetbridge.model.way_out import Destination
+from jetbridge.model.networks import floating_ranges, outbound_access
+from jetbridge.model.networks.network import Network, Subnet
+from jetbridge.model.networks.outbound_access import Destination
+from jetbridge.model.networks.routed import HostAllowance, RoutedNetwork
+from jetbridge.model.networks.security_group import MAX_PORT
 from jetbridge.network import floating
 from jetbridge.network.embedded import store_network
 from jetbridge.views.network import (
@@ -123,7 +123,7 @@ def offer(body: NewOffer, call: ComputeCall) -> FloatingOfferResult:
 
     def store(conn: Connection) -> FloatingOffer:
         floating.require_routed(conn, "floating IPs")
-        cidr = body.subnet or offers.lan_of(body.first, host_addresses.known(conn))
+        cidr = body.subnet or floating_ranges.lan_of(body.first, host_addresses.known(conn))
         if cidr is None:
             raise Invalid(f"No host reports a LAN with the address {body.first}. Correct it, or give its --subnet.")
         known = (each for each in provider_networks.listing(conn) if each.external and each.name == body.network)
@@ -197,12 +197,12 @@ def allow_destination(body: NewDestination, call: ComputeCall, names: NamesOf) -
     With ``privileged_ports``, NAT keeps their source ports below 1024.
     """
     project = body.project and names.project_id(call, body.project)
-    target = way_out.parse_target(body.target)
+    target = outbound_access.parse_target(body.target)
     new = Destination(call.services.new_id(), target, project or None, body.privileged_ports, body.description)
 
     def store(conn: Connection) -> None:
         network = floating.require_routed(conn, "destinations")
-        if target not in way_out.NAMED_TARGETS:
+        if target not in outbound_access.NAMED_TARGETS:
             _require_outside(conn, IPv4Network(target), network.cidr)
         stored = destinations.listing(conn)
         if any(replace(each, id=new.id, description=new.description) == new for each in stored):
@@ -258,8 +258,8 @@ def _offer_views(conn: Connection) -> list[FloatingOffer]:
             "network_id": network_id,
             "subnet": subnet.cidr,
             "ranges": [{"first": first, "last": last} for first, last in subnet.pools],
-            "size": offers.size(subnet),
-            "free": sum(address not in held for address in offers.addresses(subnet)),
+            "size": floating_ranges.size(subnet),
+            "free": sum(address not in held for address in floating_ranges.addresses(subnet)),
         }
         for network_id, subnets in floating_ips.subnets(conn).items()
         for subnet in subnets

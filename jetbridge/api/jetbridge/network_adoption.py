@@ -22,9 +22,9 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model.context import ADMIN_ID, RequestContext
-from jetbridge.model.network import network_id
-from jetbridge.model.routed import NETWORK_ID
-from jetbridge.model.subnet_choice import free_subnet, overlap, parse_subnet, valid_subnets
+from jetbridge.model.networks.network import network_id
+from jetbridge.model.networks.routed import NETWORK_ID
+from jetbridge.model.networks.subnet_choice import free_subnet, overlap, parse_subnet, valid_subnets
 from jetbridge.reasons import some
 from jetbridge.sentences.prose import unclosed
 from jetbridge.views.network import NetworkAdoption, NetworkHost

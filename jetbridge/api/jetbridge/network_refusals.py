@@ -19,7 +19,7 @@ from jetbridge.api.results import returns
 from jetbridge.db import destinations, floating_ips, host_addresses, routed, services, wireguard_peers
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
-from jetbridge.model.refused_destinations import Refusal, allow_command, finding, to_list
+from jetbridge.model.networks.refused_destinations import Refusal, allow_command, finding, to_list
 from jetbridge.views.findings import FindingView
 from jetbridge.views.network import RefusedDestination, RefusedDestinationList
 

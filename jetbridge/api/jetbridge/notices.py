@@ -17,9 +17,9 @@ from jetbridge.api.results import returns, returns_nothing
 from jetbridge.db import choices, notices
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.model.causes import with_names
 from jetbridge.model.notice import NEWS_FOR, OF_RESERVATIONS, OF_SERVERS, Kind, Notice
-from jetbridge.steps import notice_truth
+from jetbridge.model.server_changes import with_names
+from jetbridge.steps import current_notices
 from jetbridge.views.notices import NoticeList, NoticeView
 
 MAX_LISTED = 1000
@@ -57,7 +57,7 @@ def index(
         found = [
             each for each in found if _is_for(call, each, members) or (project and each.project_id == context.project)
         ]
-        current_ids = {each.id for each in notice_truth.current(conn, found, context.user, now)}
+        current_ids = {each.id for each in current_notices.current(conn, found, context.user, now)}
         shows_names = bool(found) and (context.is_admin or choices.shows_names(conn))
     listed = [each for each in found if each.id in current_ids or not current][:limit]
     listed = with_names(listed, authenticator.user_name, across_projects=shows_names)

@@ -9,7 +9,7 @@ from jetbridge.api.jetbridge.access import PREFIX
 from jetbridge.api.policy import needs
 from jetbridge.api.results import returns
 from jetbridge.config.recipe_options import NO_MIRROR
-from jetbridge.model.recipes import RECIPES
+from jetbridge.model.guests.recipes import RECIPES
 from jetbridge.views.recipes import RecipeList
 
 router = APIRouter(prefix=PREFIX)

@@ -34,7 +34,7 @@ from jetbridge.db.verdicts import StoredVerdict
 from jetbridge.errors import Conflict
 from jetbridge.journey.tree import steps
 from jetbridge.model.context import RequestContext
-from jetbridge.model.login_offer import view_of
+from jetbridge.model.guests.login_offer import view_of
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.span import Span
 from jetbridge.model.workflow import AWAIT_COPY, COPY_STEPS, FETCH_VOLUMES

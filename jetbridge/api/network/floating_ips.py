@@ -16,7 +16,7 @@ from jetbridge.api.policy import needs
 from jetbridge.db import floating_ips as rows
 from jetbridge.db.connection import Connection
 from jetbridge.model.context import RequestContext
-from jetbridge.model.routed import FloatingIp
+from jetbridge.model.networks.routed import FloatingIp
 from jetbridge.network import floating
 from jetbridge.network.ports import visible_network
 from jetbridge.policy import engine as policy_engine

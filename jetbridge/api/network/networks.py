@@ -19,8 +19,8 @@ from jetbridge.api.services import ApiServices
 from jetbridge.db.provider_networks import Changes
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import Network
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.network import Network
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.network import mtu
 from jetbridge.network.ports import visible_network, visible_networks
 

@@ -26,9 +26,9 @@ from jetbridge.db.paging import EVERYTHING, Page
 from jetbridge.db.ports import LIST_COLUMNS
 from jetbridge.errors import Invalid
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import Network, Port
-from jetbridge.model.routed import NETWORK_ID, SUBNET_ID
-from jetbridge.model.security_group import DEFAULT_GROUP, default_group_id
+from jetbridge.model.networks.network import Network, Port
+from jetbridge.model.networks.routed import NETWORK_ID, SUBNET_ID
+from jetbridge.model.networks.security_group import DEFAULT_GROUP, default_group_id
 from jetbridge.network.embedded import EmbeddedPorts, RequestedPort
 from jetbridge.network.nics import refuse_external
 from jetbridge.network.ports import visible_network, visible_port

@@ -19,7 +19,7 @@ from jetbridge.db import security_groups as rows
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Invalid, NotFound
 from jetbridge.model.context import RequestContext
-from jetbridge.model.security_group import Direction, Ethertype, Rule, SecurityGroup, default_group_id
+from jetbridge.model.networks.security_group import Direction, Ethertype, Rule, SecurityGroup, default_group_id
 from jetbridge.network import groups
 
 GROUP_ATTRIBUTES = frozenset({"name", "stateful", "shared"})

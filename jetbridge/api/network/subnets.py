@@ -19,7 +19,7 @@ from jetbridge.api.policy import needs
 from jetbridge.api.services import ApiServices
 from jetbridge.errors import Forbidden, Invalid, NotFound, NotSupported
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import Network, Subnet
+from jetbridge.model.networks.network import Network, Subnet
 from jetbridge.network import floating
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import visible_network, visible_networks

@@ -9,9 +9,9 @@ from typing import Any
 from jetbridge.db import network_tags, ports, security_groups
 from jetbridge.db.connection import Connection
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import Network, Port, Subnet
-from jetbridge.model.routed import NETWORK_ID, SUBNET_ID, FloatingIp
-from jetbridge.model.security_group import Rule, SecurityGroup, normalised
+from jetbridge.model.networks.network import Network, Port, Subnet
+from jetbridge.model.networks.routed import NETWORK_ID, SUBNET_ID, FloatingIp
+from jetbridge.model.networks.security_group import Rule, SecurityGroup, normalised
 from jetbridge.pci.port import VnicType
 from jetbridge.policy import engine as policy_engine
 

@@ -28,9 +28,10 @@ from jetbridge.cli.shared.output import cell, note, warn
 from jetbridge.cli.shared.sentences import said
 from jetbridge.client.api import Client
 from jetbridge.formats.pci_ids import product_name
-from jetbridge.model import launch, recipes
-from jetbridge.model.cuda import CUDA_13_BRANCH
-from jetbridge.model.prepared_image import (
+from jetbridge.model import launch
+from jetbridge.model.guests import recipes
+from jetbridge.model.guests.cuda import CUDA_13_BRANCH
+from jetbridge.model.guests.prepared_image import (
     CARD,
     SERVER_KEY,
     Prepared,
@@ -40,8 +41,8 @@ from jetbridge.model.prepared_image import (
     is_nvidia,
     read_progress,
 )
-from jetbridge.model.recipe_report import FIRST_LINE_WITHIN
-from jetbridge.model.recipes import NVIDIA
+from jetbridge.model.guests.recipe_report import FIRST_LINE_WITHIN
+from jetbridge.model.guests.recipes import NVIDIA
 from jetbridge.sentences.prose import closed
 from jetbridge.virt.in_guest.prepare_script import prepare_script
 

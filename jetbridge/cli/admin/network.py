@@ -14,8 +14,8 @@ from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.errors import Invalid
-from jetbridge.model.refused_destinations import ago
-from jetbridge.model.way_out import LAN, may_include, parse_target
+from jetbridge.model.networks.outbound_access import LAN, may_include, parse_target
+from jetbridge.model.networks.refused_destinations import ago
 from jetbridge.reasons import some
 
 if TYPE_CHECKING:

@@ -21,7 +21,7 @@ from jetbridge.diagnose import guest_probe, self_test
 from jetbridge.diagnose.guest_probe import Boot
 from jetbridge.diagnose.redaction import public_text
 from jetbridge.diagnose.self_test import Given, View
-from jetbridge.model.recipes import GPU_DRIVER, LICENCE_KEY, NVIDIA, RECIPES_KEY
+from jetbridge.model.guests.recipes import GPU_DRIVER, LICENCE_KEY, NVIDIA, RECIPES_KEY
 from jetbridge.model.timeouts import pinning_seconds
 from jetbridge.views.devices import DeviceView
 from jetbridge.views.hosts import HostView

@@ -22,7 +22,7 @@ from jetbridge.cli.shared.output import cell, note, print_json, print_table, war
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.client.locations import state_dir_or_default
 from jetbridge.findings import ERROR, Finding
-from jetbridge.model.network_problems import ProbeStep
+from jetbridge.model.networks.network_problems import ProbeStep
 
 if TYPE_CHECKING:
     from jetbridge.diagnose.machine import Machine

@@ -65,7 +65,7 @@ def uninstall(
 
 
 def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[str, Any]:
-    from jetbridge.model.routed import HOST_NETWORK
+    from jetbridge.model.networks.routed import HOST_NETWORK
 
     owned = installation.owned()
     if owned.busy and installation.units and not force:

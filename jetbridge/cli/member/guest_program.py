@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Self
 
 from jetbridge.cli.member.tunnels import ssh_command
 from jetbridge.cli.shared.output import cell
-from jetbridge.model.job_report import log_text
+from jetbridge.model.jobs.job_report import log_text
 from jetbridge.virt.in_guest.shell import source
 
 if TYPE_CHECKING:

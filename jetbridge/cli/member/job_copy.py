@@ -13,7 +13,7 @@ from jetbridge.cli.shared.output import warn
 from jetbridge.reasons import counted
 
 if TYPE_CHECKING:
-    from jetbridge.model.job_folder import JobFolder
+    from jetbridge.model.jobs.job_folder import JobFolder
     from jetbridge.views.jobs import JobDetail
 
 Copy = Annotated[

@@ -16,7 +16,7 @@ from jetbridge.cli.member.log_stream import GAP, LogStream
 from jetbridge.cli.shared import watch
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell, warn
-from jetbridge.model.job_report import GUEST_LOG
+from jetbridge.model.jobs.job_report import GUEST_LOG
 
 if TYPE_CHECKING:
     from jetbridge.cli.shared.service import Service

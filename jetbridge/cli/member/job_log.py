@@ -12,7 +12,7 @@ from jetbridge.cli.shared import watch
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell
 from jetbridge.cli.shared.own_servers import command_for
-from jetbridge.model.job_report import GUEST_LOGS, LOG_BYTES, log_text
+from jetbridge.model.jobs.job_report import GUEST_LOGS, LOG_BYTES, log_text
 
 if TYPE_CHECKING:
     from jetbridge.cli.shared.service import Service

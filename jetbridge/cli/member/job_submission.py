@@ -19,7 +19,7 @@ from jetbridge.client.lost_replies import OutcomeUnknown
 if TYPE_CHECKING:
     from jetbridge.cli.shared.service import Service
     from jetbridge.client.api import Client
-    from jetbridge.model.job_folder import JobFolder
+    from jetbridge.model.jobs.job_folder import JobFolder
     from jetbridge.views.jobs import JobDetail
     from jetbridge.views.servers import ServerDetail
 

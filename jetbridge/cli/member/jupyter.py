@@ -17,7 +17,7 @@ from jetbridge.cli.shared import completion, own_servers
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import warn
 from jetbridge.cli.shared.service import Service, with_service
-from jetbridge.model.recipes import JUPYTER, JUPYTER_PORT, JUPYTER_TOKEN, SCRIPT
+from jetbridge.model.guests.recipes import JUPYTER, JUPYTER_PORT, JUPYTER_TOKEN, SCRIPT
 
 if TYPE_CHECKING:
     from jetbridge.views.guests import GuestRecipe

@@ -32,7 +32,7 @@ from jetbridge.model.waiting import WAIT_HINT, parse_wait
 from jetbridge.printable import is_printable
 
 if TYPE_CHECKING:
-    from jetbridge.model.job_folder import JobFolder
+    from jetbridge.model.jobs.job_folder import JobFolder
     from jetbridge.views.dry_run import DryRunView
     from jetbridge.views.launch import LaunchFlavor, LaunchImage
     from jetbridge.views.sentences import SentenceView

@@ -10,7 +10,16 @@ from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.output import warn
 from jetbridge.cli.shared.prompts import agrees
 from jetbridge.cli.shared.watch import tell
-from jetbridge.model.recipes import GPU_DRIVER, JUPYTER, LICENCE_KEY, NONE, NVIDIA, RECIPES, RECIPES_KEY, requested
+from jetbridge.model.guests.recipes import (
+    GPU_DRIVER,
+    JUPYTER,
+    LICENCE_KEY,
+    NONE,
+    NVIDIA,
+    RECIPES,
+    RECIPES_KEY,
+    requested,
+)
 
 if TYPE_CHECKING:
     from jetbridge.cli.member.launch_choices import Choices

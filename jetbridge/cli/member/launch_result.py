@@ -10,7 +10,7 @@ from jetbridge.cli.member.listing import state_and_next_step
 from jetbridge.cli.shared import guest_state, own_servers, watch
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell, print_json, warn
-from jetbridge.model.recipes import JUPYTER
+from jetbridge.model.guests.recipes import JUPYTER
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client

@@ -5,7 +5,7 @@ from __future__ import annotations
 import codecs
 import re
 
-from jetbridge.model.job_report import log_text
+from jetbridge.model.jobs.job_report import log_text
 
 MAX_LINE = 64 * 1024
 """A longer line is broken, so that a program that prints no newline cannot fill the memory."""

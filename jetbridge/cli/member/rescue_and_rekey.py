@@ -111,7 +111,7 @@ def rekey(
       jetbridge rekey train --set-password
     """
     from jetbridge.cli.shared.output import cell, note, print_json
-    from jetbridge.model.login_offer import CONFIRM_WITHIN
+    from jetbridge.model.guests.login_offer import CONFIRM_WITHIN
 
     body = _login(key_name, key_file, set_password)
     client, is_change = service.connect(), replace or bool(body)

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from pathlib import PurePath, PureWindowsPath
 
 from jetbridge.cli.shared.failures import USAGE, CliError
-from jetbridge.model.login_name import plain_name
+from jetbridge.model.guests.login_name import plain_name
 
 SUFFIX = ".jetbridge"
 """Marks a server's name as a host name for OpenSSH."""

@@ -153,7 +153,7 @@ def _wait_for_boot(client: Client, server: ServerDetail) -> None:
 def _why_not_running(server: ServerDetail, key: str) -> str:
     from jetbridge.cli.member.listing import state_and_next_step
     from jetbridge.cli.shared.output import cell
-    from jetbridge.model import kernel_panic
+    from jetbridge.model.guests import kernel_panic
 
     without_guest: tuple[VmStateName, ...] = ("building", "stopped", "shelved_offloaded")
     if server["vm_state"] in without_guest:

@@ -10,7 +10,7 @@ from jetbridge.client.resources import V1, Resource
 from jetbridge.client.session import segment
 
 if TYPE_CHECKING:
-    from jetbridge.model.job_folder import JobFolder
+    from jetbridge.model.jobs.job_folder import JobFolder
     from jetbridge.views.jobs import JobDetail, SubmittedJob
 
 

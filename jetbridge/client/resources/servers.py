@@ -19,7 +19,7 @@ from jetbridge.client.session import segment
 from jetbridge.client.waiting import SHELVED, Waiter
 
 if TYPE_CHECKING:
-    from jetbridge.model.job_folder import JobFolder
+    from jetbridge.model.jobs.job_folder import JobFolder
     from jetbridge.views.allowed_actions import AllowedActions
     from jetbridge.views.deadlines import DeadlineList, DeadlineView
     from jetbridge.views.deleted_servers import DeletedServerList, DeletedServerView, DeletionPreview, Undeletion

@@ -30,7 +30,7 @@ from jetbridge.db import servers
 from jetbridge.errors import Conflict, HypervisorError, JetbridgeError
 from jetbridge.model import states
 from jetbridge.model.claim import Claim, Role
-from jetbridge.model.guest_warning import UNDEFINED, GuestWarning
+from jetbridge.model.guests.guest_warning import UNDEFINED, GuestWarning
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import ImageRole
 from jetbridge.sentences.message import worded

@@ -36,7 +36,7 @@ from jetbridge.extra_specs.resolve import stored_settings
 from jetbridge.model import states
 from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import without_request
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import NetworkRequest, Server
 from jetbridge.model.timeouts import pinning_seconds

@@ -34,8 +34,8 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import GUEST_USER
 from jetbridge.model.footprint import releases_on_stop
-from jetbridge.model.guest_warning import GuestWarning
-from jetbridge.model.job import SHUTDOWN_SECONDS
+from jetbridge.model.guests.guest_warning import GuestWarning
+from jetbridge.model.jobs.job import SHUTDOWN_SECONDS
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import storing

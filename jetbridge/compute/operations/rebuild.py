@@ -13,7 +13,7 @@ from jetbridge.compute.operations import guest, power
 from jetbridge.db import claims, compute_nodes, request_specs, server_labels, servers
 from jetbridge.db.connection import Connection
 from jetbridge.model.claim import Role
-from jetbridge.model.login_offer import LoginOffer
+from jetbridge.model.guests.login_offer import LoginOffer
 from jetbridge.model.workflow import storing
 from jetbridge.steps.runner import StepRun
 from jetbridge.virt.storage import EPHEMERAL_DISK, TPM_SAVED

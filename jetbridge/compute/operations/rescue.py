@@ -17,7 +17,7 @@ from jetbridge.model import states
 from jetbridge.model.cds import NO_CDS
 from jetbridge.model.claim import Claim
 from jetbridge.model.eviction import CAUSES
-from jetbridge.model.login_offer import CLOUD_INIT_FINISHED, next_offer
+from jetbridge.model.guests.login_offer import CLOUD_INIT_FINISHED, next_offer
 from jetbridge.model.rescue import RescueRequest
 from jetbridge.model.server import PowerState, VmState
 from jetbridge.model.workflow import storing

@@ -7,7 +7,7 @@ from jetbridge.db.types import long_text, moment, short_text
 
 
 def _figures() -> list[Column[float]]:
-    """Return the columns of ``model.load.Load``. NULL means unknown."""
+    """Return the columns of ``model.guests.load.Load``. NULL means unknown."""
     return [Column(name, Double) for name in ("gpu", "gpu_peak", "cpu", "disk", "network")]
 
 

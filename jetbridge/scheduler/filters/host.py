@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from jetbridge.model.capacity import capacity_refusals
 from jetbridge.model.host_state import HostState
+from jetbridge.model.networks.routed import HOST_NETWORK
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.routed import HOST_NETWORK
 from jetbridge.model.share import usable
 from jetbridge.reasons import Reason
 from jetbridge.scheduler.filters.base import merged

@@ -20,8 +20,8 @@ from jetbridge.config.settings import Settings
 from jetbridge.errors import Forbidden
 from jetbridge.image.permissions import grant
 from jetbridge.jsonform import from_json
-from jetbridge.model.host_network import NetworkUpdate
-from jetbridge.model.network import Plug
+from jetbridge.model.networks.host_network import NetworkUpdate
+from jetbridge.model.networks.network import Plug
 from jetbridge.pci.device_spec import parse_device_specs
 from jetbridge.virt import arp_probe
 from jetbridge.virt.apparmor import read_denials

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from jetbridge.model.address_space import Machine
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.model.hardware_version import ORIGINAL
 from jetbridge.model.host_platform import HostPlatform
 from jetbridge.model.unmapped_bars import unmapped_bars, upgrade_advice

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from itertools import product
 from string import ascii_lowercase
 
-from jetbridge.model.load import PORT
+from jetbridge.model.guests.load import PORT
 from jetbridge.virt.guest import cds, mapping
 from jetbridge.virt.guest.definition import folder_of
 from jetbridge.virt.guest.document import hostdevs_of, mdevs_of

@@ -6,8 +6,8 @@ from dataclasses import replace
 
 from jetbridge.formats.pci_ids import product_name
 from jetbridge.model import peer_access
-from jetbridge.model.cuda import Generation, generation_of
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.cuda import Generation, generation_of
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.pci.gpu_models import NVIDIA
 from jetbridge.pci.guest_tree import DeviceFacts, Facts
 from jetbridge.sentences.message import own

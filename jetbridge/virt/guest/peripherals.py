@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from jetbridge.extra_specs.settings import GuestSettings
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.load import PORT, reports_load
+from jetbridge.model.guests.load import PORT, reports_load
 from jetbridge.virt.guest.options import GuestOptions
 from jetbridge.virt.guest.spec import (
     Balloon,

@@ -11,7 +11,7 @@ from jetbridge.extra_specs.cpus import cpu_topology
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.extra_specs.settings import GuestSettings
 from jetbridge.model.address_space import maps_all_bars
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.model.hardware_version import ORIGINAL, TUNED, VENDOR_LAYOUT
 from jetbridge.model.peer_access import PEER_KEY
 from jetbridge.model.server import Server

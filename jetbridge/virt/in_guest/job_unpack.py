@@ -28,7 +28,7 @@ from collections import Counter, defaultdict
 from contextlib import suppress
 from typing import NamedTuple
 
-RECORDS, NOTES = ".jetbridge", ".jetbridge-copy.json"  # as in model/job_folder.py
+RECORDS, NOTES = ".jetbridge", ".jetbridge-copy.json"  # as in model/jobs/job_folder.py
 UNFINISHED = f"{RECORDS}-{os.uname().nodename[:64]}.new"  # two servers may write to one share
 CACHES = ("__pycache__", ".ipynb_checkpoints", ".mypy_cache", ".pytest_cache", ".ruff_cache")
 READ_ONLY = (errno.EACCES, errno.EPERM, errno.EROFS)

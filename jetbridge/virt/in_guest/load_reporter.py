@@ -1,13 +1,13 @@
 """The program that reports the load and the state of a guest's GPUs, and the part of the boot hook that starts it.
 
-The host cannot see into a passed GPU. ``model/load.py`` reads the load, ``model/gpu_report.py`` the state, and
-``model/xid.py`` the errors.
+The host cannot see into a passed GPU. ``model/guests/load.py`` reads the load, ``model/guests/gpu_report.py`` the state, and
+``model/guests/xid.py`` the errors.
 """
 
 from __future__ import annotations
 
-from jetbridge.model import xid
-from jetbridge.model.load import BUSY_PERCENT, PORT
+from jetbridge.model.guests import xid
+from jetbridge.model.guests.load import BUSY_PERCENT, PORT
 from jetbridge.virt.in_guest.shell import program
 
 UNIT = "jetbridge-load-reporter"

@@ -6,7 +6,7 @@ config drive, which can change. That script asks sshd where the keys belong, and
 
 from __future__ import annotations
 
-from jetbridge.model.login_offer import REPORT, LoginOffer, key_data
+from jetbridge.model.guests.login_offer import REPORT, LoginOffer, key_data
 from jetbridge.virt.in_guest.shell import program
 
 PATH = "jetbridge/login.sh"

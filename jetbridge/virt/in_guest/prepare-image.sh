@@ -2,7 +2,7 @@
 # The user data of the server that `jetbridge image prepare` creates. It runs the recipes for a card that the guest
 # does not have, and the admin's script. It then verifies the driver, removes everything that identifies this machine,
 # and powers off.
-# Nobody can log in, so the results go to the serial console, where model/prepared_image.py reads them.
+# Nobody can log in, so the results go to the serial console, where model/guests/prepared_image.py reads them.
 
 # The host fills in these settings.
 root=

@@ -1,10 +1,10 @@
-"""The user data of the server that prepares an image. ``model/prepared_image.py`` reads its lines."""
+"""The user data of the server that prepares an image. ``model/guests/prepared_image.py`` reads its lines."""
 
 from __future__ import annotations
 
-from jetbridge.model import recipes
-from jetbridge.model.cuda import CUDA_13_BRANCH
-from jetbridge.model.prepared_image import is_nvidia, pytorch_install
+from jetbridge.model.guests import recipes
+from jetbridge.model.guests.cuda import CUDA_13_BRANCH
+from jetbridge.model.guests.prepared_image import is_nvidia, pytorch_install
 from jetbridge.virt.in_guest.shell import program, source
 
 

@@ -1,7 +1,7 @@
 """The shell script that runs a guest's recipes at each boot, and prints their results on the serial console.
 
 It is a file on the config drive, so it leaves the user data alone, and each start can bring a newer one.
-``model/recipe_report.py`` reads its lines, and ``model/readiness.py`` explains its codes.
+``model/guests/recipe_report.py`` reads its lines, and ``model/guests/readiness.py`` explains its codes.
 """
 
 from __future__ import annotations
@@ -12,9 +12,10 @@ import shlex
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from jetbridge.model import cuda, job_report, recipe_report, recipes
-from jetbridge.model.cuda import Generation, Nvlink
-from jetbridge.model.job_folder import JobFolder
+from jetbridge.model.guests import cuda, recipe_report, recipes
+from jetbridge.model.guests.cuda import Generation, Nvlink
+from jetbridge.model.jobs import job_report
+from jetbridge.model.jobs.job_folder import JobFolder
 from jetbridge.model.share import mount_point
 from jetbridge.virt.in_guest.shell import program, source
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from jetbridge.model.load import Counters
+from jetbridge.model.guests.load import Counters
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.helper import Helper, regain_access
 from jetbridge.virt.libvirt.session import Session

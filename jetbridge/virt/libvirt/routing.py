@@ -15,11 +15,18 @@ from xml.sax.saxutils import quoteattr
 
 from jetbridge.errors import HypervisorError
 from jetbridge.jsonform import from_json, to_json
-from jetbridge.model.guest_names import SEARCH_DOMAIN
-from jetbridge.model.host_network import BRIDGE, GATEWAY_MAC, HostFacts, LocalNetwork, NetworkProblem, NetworkUpdate
-from jetbridge.model.network_problems import ProbeStep
-from jetbridge.model.refused_destinations import Refusal
-from jetbridge.model.routed import HOST_NETWORK
+from jetbridge.model.networks.guest_names import SEARCH_DOMAIN
+from jetbridge.model.networks.host_network import (
+    BRIDGE,
+    GATEWAY_MAC,
+    HostFacts,
+    LocalNetwork,
+    NetworkProblem,
+    NetworkUpdate,
+)
+from jetbridge.model.networks.network_problems import ProbeStep
+from jetbridge.model.networks.refused_destinations import Refusal
+from jetbridge.model.networks.routed import HOST_NETWORK
 from jetbridge.virt.helper import Helper
 from jetbridge.virt.libvirt.session import Session
 from jetbridge.virt.routed.keeper import Keeper

@@ -29,7 +29,7 @@ from dns.name import Name
 from dns.rdatatype import AAAA, ANY, AXFR, CNAME, IXFR, PTR, A
 from dns.rrset import RRset
 
-from jetbridge.model.guest_names import DOMAIN, SEARCH_DOMAIN, ProjectNames
+from jetbridge.model.networks.guest_names import DOMAIN, SEARCH_DOMAIN, ProjectNames
 from jetbridge.virt.routed.outside_names import EDNS_BYTES, Forward, Host, LookupFailed, OutsideLookup
 
 TTL = 5

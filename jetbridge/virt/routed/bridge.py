@@ -12,8 +12,8 @@ from collections.abc import Iterable, Mapping
 from ipaddress import IPv4Address, IPv4Network
 from pathlib import Path
 
-from jetbridge.model.host_network import BRIDGE, LocalNetwork, tap_name
-from jetbridge.model.routed import HOST_NETWORK
+from jetbridge.model.networks.host_network import BRIDGE, LocalNetwork, tap_name
+from jetbridge.model.networks.routed import HOST_NETWORK
 from jetbridge.virt.routed.commands import ip_json, run
 from jetbridge.virt.routed.lan import ROUTE_PROTOCOL, Device, Lan
 

@@ -7,7 +7,7 @@ import re
 from collections.abc import Collection
 
 from jetbridge.errors import HypervisorError
-from jetbridge.model.host_network import NetworkState, NetworkUpdate
+from jetbridge.model.networks.host_network import NetworkState, NetworkUpdate
 from jetbridge.virt.routed.commands import run
 
 logger = logging.getLogger(__name__)

@@ -18,7 +18,7 @@ from functools import partial
 from pathlib import Path
 
 from jetbridge.errors import HypervisorError, error_text
-from jetbridge.model.host_network import (
+from jetbridge.model.networks.host_network import (
     BRIDGE,
     TAP_PREFIX,
     FilterRule,
@@ -29,8 +29,8 @@ from jetbridge.model.host_network import (
     tap_name,
     updated,
 )
-from jetbridge.model.network_problems import ProbeStep
-from jetbridge.model.refused_destinations import Refusal
+from jetbridge.model.networks.network_problems import ProbeStep
+from jetbridge.model.networks.refused_destinations import Refusal
 from jetbridge.virt.routed import bridge, flows, probe, refusals, ruleset, uplinks, way_out_problems, wireguard
 from jetbridge.virt.routed.commands import find, run
 from jetbridge.virt.routed.lan import Device, Lan

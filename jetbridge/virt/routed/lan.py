@@ -9,7 +9,7 @@ from functools import cached_property
 from ipaddress import IPv4Address, IPv4Interface, IPv4Network
 from typing import Any
 
-from jetbridge.model.host_network import BRIDGE, WIREGUARD, HostFacts
+from jetbridge.model.networks.host_network import BRIDGE, WIREGUARD, HostFacts
 from jetbridge.virt.routed import ip_listing
 from jetbridge.virt.routed.commands import run
 

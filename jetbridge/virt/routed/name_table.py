@@ -11,8 +11,8 @@ from collections import defaultdict
 from contextlib import suppress
 from pathlib import Path
 
-from jetbridge.model.guest_names import Naming, ProjectNames
-from jetbridge.model.host_network import NetworkState
+from jetbridge.model.networks.guest_names import Naming, ProjectNames
+from jetbridge.model.networks.host_network import NetworkState
 
 ORDER = "order"
 """The file beside it that has the subnet and the release of the responder that is to run."""

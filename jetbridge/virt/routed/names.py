@@ -18,9 +18,9 @@ from pathlib import Path
 
 from jetbridge import __version__
 from jetbridge.errors import HypervisorError
-from jetbridge.model.guest_names import responder_address
-from jetbridge.model.host_network import BRIDGE, GATEWAY_MAC, LocalNetwork, NetworkProblem, NetworkState
-from jetbridge.model.routed import HOST_NETWORK
+from jetbridge.model.networks.guest_names import responder_address
+from jetbridge.model.networks.host_network import BRIDGE, GATEWAY_MAC, LocalNetwork, NetworkProblem, NetworkState
+from jetbridge.model.networks.routed import HOST_NETWORK
 from jetbridge.virt.routed import bridge, name_table
 from jetbridge.virt.routed.commands import run
 from jetbridge.virt.routed.lan import Lan

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from jetbridge.model.guest_names import responder_address
-from jetbridge.model.host_network import BRIDGE, LocalNetwork, LocalPort, NetworkState
+from jetbridge.model.networks.guest_names import responder_address
+from jetbridge.model.networks.host_network import BRIDGE, LocalNetwork, LocalPort, NetworkState
 from jetbridge.virt.routed.syntax import OURS, Chains, set_of
 
 REMOTE_FLOATING = "remote_floating"

@@ -9,7 +9,7 @@ import time
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from jetbridge.model.host_network import WIREGUARD, NetworkState
+from jetbridge.model.networks.host_network import WIREGUARD, NetworkState
 from jetbridge.virt.routed import echo, wireguard
 from jetbridge.virt.routed.commands import run
 from jetbridge.virt.routed.lan import Lan

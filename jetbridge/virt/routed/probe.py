@@ -19,8 +19,8 @@ from ipaddress import IPv4Address, IPv4Network
 from itertools import islice
 
 from jetbridge.errors import HypervisorError
-from jetbridge.model.host_network import BRIDGE, WIREGUARD, FilterRule, LocalPort, NetworkState, tap_name
-from jetbridge.model.network_problems import ProbeStep
+from jetbridge.model.networks.host_network import BRIDGE, WIREGUARD, FilterRule, LocalPort, NetworkState, tap_name
+from jetbridge.model.networks.network_problems import ProbeStep
 from jetbridge.reasons import some
 from jetbridge.virt.routed import echo, path_mtu, wireguard
 from jetbridge.virt.routed.commands import run

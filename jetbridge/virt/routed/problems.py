@@ -11,9 +11,9 @@ from ipaddress import IPv4Network
 from pathlib import Path
 
 from jetbridge.errors import HypervisorError
-from jetbridge.model.host_network import BRIDGE, WIREGUARD, LocalNetwork, NetworkProblem, NetworkState
-from jetbridge.model.routed import HOST_NETWORK
-from jetbridge.model.subnet_choice import overlap
+from jetbridge.model.networks.host_network import BRIDGE, WIREGUARD, LocalNetwork, NetworkProblem, NetworkState
+from jetbridge.model.networks.routed import HOST_NETWORK
+from jetbridge.model.networks.subnet_choice import overlap
 from jetbridge.reasons import some
 from jetbridge.virt.routed import bridge, wireguard
 from jetbridge.virt.routed.commands import find, ip_json, run

@@ -14,9 +14,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from ipaddress import IPv4Address, IPv4Network
 
 from jetbridge.errors import HypervisorError
-from jetbridge.model.host_network import BRIDGE, NetworkState
-from jetbridge.model.refused_destinations import KEEP_SECONDS, MAX_RECORDED, Refusal, to_list
-from jetbridge.model.way_out import EVERYTHING, INTERNET, LAN, NOT_INTERNET, Destination
+from jetbridge.model.networks.host_network import BRIDGE, NetworkState
+from jetbridge.model.networks.outbound_access import EVERYTHING, INTERNET, LAN, NOT_INTERNET, Destination
+from jetbridge.model.networks.refused_destinations import KEEP_SECONDS, MAX_RECORDED, Refusal, to_list
 from jetbridge.virt.routed.commands import run
 from jetbridge.virt.routed.syntax import Chains, set_of
 

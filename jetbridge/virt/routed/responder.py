@@ -23,7 +23,7 @@ import dns.name
 import dns.rdata
 import dns.update  # dnspython would import it on first use, without privileges
 
-from jetbridge.model.guest_names import (
+from jetbridge.model.networks.guest_names import (
     MAX_CONNECTIONS,
     MAX_PENDING_QUERIES,
     QUERIES_PER_SECOND,

@@ -13,8 +13,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from jetbridge.limits import PORT_CONNECTIONS
-from jetbridge.model.guest_names import QUERIES_PER_SECOND, QUERY_BURST
-from jetbridge.model.host_network import (
+from jetbridge.model.networks.guest_names import QUERIES_PER_SECOND, QUERY_BURST
+from jetbridge.model.networks.host_network import (
     BRIDGE,
     TAP_PREFIX,
     WIREGUARD,

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from jetbridge.files import durable
 from jetbridge.jsonform import from_json, to_json
-from jetbridge.model.host_network import NetworkState, NetworkUpdate, updated
+from jetbridge.model.networks.host_network import NetworkState, NetworkUpdate, updated
 
 logger = logging.getLogger(__name__)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from jetbridge.model.host_network import BRIDGE, WIREGUARD
+from jetbridge.model.networks.host_network import BRIDGE, WIREGUARD
 
 Chains = Mapping[str, Sequence[str]]
 

@@ -8,9 +8,9 @@ from ipaddress import IPv4Address, IPv4Network, ip_address
 from typing import Any
 
 from jetbridge.errors import Forbidden, HypervisorError, Invalid
-from jetbridge.model.host_network import KEY_PATTERN, FilterRule, LocalNetwork, Machines, NetworkUpdate
-from jetbridge.model.subnet_choice import overlap, parse_subnet
-from jetbridge.model.way_out import parse_target
+from jetbridge.model.networks.host_network import KEY_PATTERN, FilterRule, LocalNetwork, Machines, NetworkUpdate
+from jetbridge.model.networks.outbound_access import parse_target
+from jetbridge.model.networks.subnet_choice import overlap, parse_subnet
 
 _GROUP = re.compile(r"[0-9A-Za-z-]{1,36}")
 _MAC = re.compile(r"[0-9a-f]{2}(:[0-9a-f]{2}){5}")

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 
 from jetbridge.errors import HypervisorError
-from jetbridge.model.host_network import BRIDGE, WIREGUARD, LocalNetwork, NetworkProblem
-from jetbridge.model.way_out import EVERYTHING, INTERNET
+from jetbridge.model.networks.host_network import BRIDGE, WIREGUARD, LocalNetwork, NetworkProblem
+from jetbridge.model.networks.outbound_access import EVERYTHING, INTERNET
 from jetbridge.reasons import some
 from jetbridge.virt.routed import uplinks
 from jetbridge.virt.routed.commands import ip_json

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from ipaddress import IPv4Network, collapse_addresses
 
-from jetbridge.model.host_network import LocalNetwork, Opening, Passage
-from jetbridge.model.way_out import EVERYTHING, INTERNET, LAN, LINK_LOCAL, NAMED_TARGETS, NOT_INTERNET
+from jetbridge.model.networks.host_network import LocalNetwork, Opening, Passage
+from jetbridge.model.networks.outbound_access import EVERYTHING, INTERNET, LAN, LINK_LOCAL, NAMED_TARGETS, NOT_INTERNET
 from jetbridge.virt.routed.refusals import RECORD_AND_REFUSE, REFUSE
 from jetbridge.virt.routed.syntax import CLIENT, SERVER, Chains, port_range, set_of
 

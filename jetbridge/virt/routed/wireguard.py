@@ -11,7 +11,7 @@ from ipaddress import IPv4Network, ip_address
 from itertools import chain
 
 from jetbridge.errors import HypervisorError
-from jetbridge.model.host_network import WIREGUARD, NetworkState, Peer
+from jetbridge.model.networks.host_network import WIREGUARD, NetworkState, Peer
 from jetbridge.virt.routed.bridge import set_sysctl
 from jetbridge.virt.routed.commands import TIMEOUT_SECONDS, find, run
 from jetbridge.virt.routed.lan import ROUTE_PROTOCOL, Lan

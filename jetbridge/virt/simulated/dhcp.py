@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ipaddress import IPv4Interface, IPv4Network
 
-from jetbridge.model.routed import HOST_NETWORK
+from jetbridge.model.networks.routed import HOST_NETWORK
 from jetbridge.virt.dhcp import Subnet
 from jetbridge.virt.simulated.machine import SimulatedMachine
 

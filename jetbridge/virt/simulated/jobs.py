@@ -14,8 +14,9 @@ from pathlib import Path
 
 from lxml import etree
 
-from jetbridge.model import job_report, recipe_report
-from jetbridge.model.job_report import JobReport, report_lines
+from jetbridge.model.guests import recipe_report
+from jetbridge.model.jobs import job_report
+from jetbridge.model.jobs.job_report import JobReport, report_lines
 from jetbridge.virt.in_guest import recipe_script
 from jetbridge.virt.in_guest.recipe_script import GuestJob
 

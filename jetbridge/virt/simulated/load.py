@@ -8,7 +8,7 @@ from contextlib import AbstractContextManager
 from dataclasses import replace
 from pathlib import Path
 
-from jetbridge.model.load import PORT, Counters
+from jetbridge.model.guests.load import PORT, Counters
 from jetbridge.virt.folders import GuestFolders
 from jetbridge.virt.load import GuestLoad
 from jetbridge.virt.simulated.machine import SimulatedMachine

@@ -13,9 +13,9 @@ from typing import Any
 from jetbridge.errors import HypervisorError, ProbeFailed
 from jetbridge.mdev.values import address_of
 from jetbridge.model.fleet import FleetHost, VgpuTypeSpec
-from jetbridge.model.host_network import NetworkState
-from jetbridge.model.refused_destinations import Refusal
-from jetbridge.model.routed import HOST_NETWORK
+from jetbridge.model.networks.host_network import NetworkState
+from jetbridge.model.networks.refused_destinations import Refusal
+from jetbridge.model.networks.routed import HOST_NETWORK
 from jetbridge.virt.connection import HypervisorEvent
 from jetbridge.virt.nodedev import parse_node_device
 from jetbridge.virt.simulated.documents import inactive_mdev_document

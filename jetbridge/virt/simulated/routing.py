@@ -8,10 +8,10 @@ from collections.abc import Sequence
 from ipaddress import IPv4Network
 
 from jetbridge.errors import NotSupported
-from jetbridge.model.host_network import HostFacts, NetworkProblem, NetworkUpdate, updated
-from jetbridge.model.network_problems import ProbeStep
-from jetbridge.model.refused_destinations import Refusal
-from jetbridge.model.routed import HOST_NETWORK
+from jetbridge.model.networks.host_network import HostFacts, NetworkProblem, NetworkUpdate, updated
+from jetbridge.model.networks.network_problems import ProbeStep
+from jetbridge.model.networks.refused_destinations import Refusal
+from jetbridge.model.networks.routed import HOST_NETWORK
 from jetbridge.virt.connection import HypervisorEvent
 from jetbridge.virt.routed.validation import require_free, validate
 from jetbridge.virt.routed.way_out_problems import unrestricted

@@ -13,7 +13,7 @@ from jetbridge.db import interfaces, ports, servers
 from jetbridge.db.engine import Database
 from jetbridge.db.migrations.runner import alembic_config
 from jetbridge.errors import Conflict, NotFound
-from jetbridge.model.network import Port
+from jetbridge.model.networks.network import Port
 from jetbridge.model.server import NetworkRequest
 from jetbridge.pci.port import VnicType
 from jetbridge.pci.request import NumaPolicy

@@ -12,7 +12,7 @@ from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import Invalid
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.local_volume import LocalVolume
-from jetbridge.model.network import Port
+from jetbridge.model.networks.network import Port
 from jetbridge.model.volume import Attachment, AttachmentStatus
 
 IDS = [f"{number:02}" for number in range(60)]

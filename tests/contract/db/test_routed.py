@@ -11,9 +11,9 @@ import pytest
 
 from jetbridge.db import floating_ips, host_addresses, host_allowances, routed, routed_state, security_groups
 from jetbridge.errors import Conflict, PortBindingFailed
-from jetbridge.model.network import Binding, NewPort, Port
-from jetbridge.model.routed import NETWORK_ID, FloatingIp, HostAddress, HostAllowance
-from jetbridge.model.security_group import Rule, default_group_id
+from jetbridge.model.networks.network import Binding, NewPort, Port
+from jetbridge.model.networks.routed import NETWORK_ID, FloatingIp, HostAddress, HostAllowance
+from jetbridge.model.networks.security_group import Rule, default_group_id
 from jetbridge.network.embedded import EmbeddedPorts, mac_address
 from tests.system import clock
 

@@ -11,7 +11,7 @@ import pytest
 
 from jetbridge.api.network import routes as network
 from jetbridge.config.settings import Settings
-from jetbridge.model.network import network_id
+from jetbridge.model.networks.network import network_id
 from tests.unit.api.app import Api, open_api
 
 VLAN = {

@@ -6,7 +6,7 @@ import pytest
 
 from jetbridge.api.network import routes as network
 from jetbridge.db import routed, routed_state
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.routed import NETWORK_ID
 from tests.unit.api.app import open_api
 
 

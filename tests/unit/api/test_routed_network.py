@@ -10,7 +10,7 @@ from jetbridge.api.network import routes as network
 from jetbridge.config.settings import Settings
 from jetbridge.db import host_addresses, routed, routed_state
 from jetbridge.model.context import ADMIN_ID
-from jetbridge.model.routed import NETWORK_ID, SUBNET_ID, HostAddress
+from jetbridge.model.networks.routed import NETWORK_ID, SUBNET_ID, HostAddress
 from tests.unit.api.app import open_api
 
 API = "/network/v2.0"

@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 
 from jetbridge.db import actions, flavors, operations, request_specs, servers
-from jetbridge.model.guest_names import default_hostname
 from jetbridge.model.image import ImageStatus, Visibility
-from jetbridge.model.network import network_id
+from jetbridge.model.networks.guest_names import default_hostname
+from jetbridge.model.networks.network import network_id
 from jetbridge.pci.request import NumaPolicy
 from tests.servers.cyborg import fake_cyborg
 from tests.unit.api.app import PasswordFile

@@ -2,7 +2,7 @@ import re
 
 import pytest
 
-from jetbridge.cli import slips
+from jetbridge.cli import mistaken_commands
 from jetbridge.cli.commands import LazyCommands
 from jetbridge.cli.main import run
 
@@ -34,8 +34,10 @@ def test_a_slip_is_answered_with_the_command_that_was_meant(typed, advice, capsy
 
 
 def test_no_slip_hides_a_command():
-    assert set(slips.FOR_COMMAND).isdisjoint(LazyCommands())
+    assert set(mistaken_commands.FOR_COMMAND).isdisjoint(LazyCommands())
 
 
 def test_the_advice_names_only_commands_that_exist():
-    assert set(re.findall(r"`jetbridge ([a-z-]+)", " ".join(slips.FOR_COMMAND.values()))) <= set(LazyCommands())
+    assert set(re.findall(r"`jetbridge ([a-z-]+)", " ".join(mistaken_commands.FOR_COMMAND.values()))) <= set(
+        LazyCommands()
+    )

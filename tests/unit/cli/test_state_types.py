@@ -10,10 +10,10 @@ from typing import get_args
 import pytest
 
 import jetbridge
-from jetbridge.model import gpu_state
 from jetbridge.model.backup import DataState
-from jetbridge.model.job import JobState
-from jetbridge.model.login_offer import LoginState
+from jetbridge.model.guests import gpu_state
+from jetbridge.model.guests.login_offer import LoginState
+from jetbridge.model.jobs.job import JobState
 from jetbridge.model.server import Footprint, PowerState, TaskState, VmState
 from jetbridge.pci.device import Condition, Status
 from jetbridge.views import states

@@ -18,7 +18,7 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.db import interfaces, operations, servers
 from jetbridge.errors import InterfaceAttachPciClaimFailed
 from jetbridge.model.context import ADMIN_ID
-from jetbridge.model.network import Network, Port
+from jetbridge.model.networks.network import Network, Port
 from jetbridge.model.server import NetworkRequest, Server, VmState
 from jetbridge.model.workflow import storing
 from jetbridge.network.embedded import EmbeddedPorts

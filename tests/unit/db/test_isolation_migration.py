@@ -9,7 +9,7 @@ import pytest
 from jetbridge.db import server_locks
 from jetbridge.db.engine import Database
 from jetbridge.model.context import RequestContext
-from jetbridge.model.network import network_id
+from jetbridge.model.networks.network import network_id
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import visible_networks
 

@@ -10,7 +10,7 @@ import pytest
 
 from jetbridge.db import backup_networks, destinations, routed
 from jetbridge.db.engine import Database
-from jetbridge.model.way_out import is_unrestricted
+from jetbridge.model.networks.outbound_access import is_unrestricted
 
 RELEASED = Path(__file__).parents[2] / "data/fourth-release/jetbridge.sql"
 

@@ -1,7 +1,7 @@
 """The advice for a failed step of `doctor --probe`."""
 
 from jetbridge.diagnose.network_probe import probe_findings
-from jetbridge.model.network_problems import ProbeStep
+from jetbridge.model.networks.network_problems import ProbeStep
 
 FAILED = [ProbeStep("gateway", False, "the bridge jetbridge0 is missing or down")]
 

@@ -5,8 +5,8 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from jetbridge.model.gpu_report import MAX_GPUS, gpus_in, watched
-from jetbridge.model.load import TAIL_BYTES, Counters, measure
+from jetbridge.model.guests.gpu_report import MAX_GPUS, gpus_in, watched
+from jetbridge.model.guests.load import TAIL_BYTES, Counters, measure
 
 START = datetime(2027, 1, 1)
 GPU = b" 0000:05:00.0,10de:26b9,nvidia,ok"

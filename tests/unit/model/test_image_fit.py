@@ -2,9 +2,9 @@ from datetime import datetime
 
 import pytest
 
+from jetbridge.model.guests.prepared_image import Prepared
 from jetbridge.model.image import Image, ImageStatus
 from jetbridge.model.image_fit import obstacle
-from jetbridge.model.prepared_image import Prepared
 
 V100, T4, H100, RTX_5090, RADEON = "10de:1db4", "10de:1eb8", "10de:2330", "10de:2b85", "1002:744c"
 

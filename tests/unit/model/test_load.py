@@ -5,8 +5,8 @@ from datetime import datetime, timedelta
 
 import pytest
 
+from jetbridge.model.guests.load import TAIL_BYTES, Counters, Load, measure, merged
 from jetbridge.model.idle import Idleness, advanced
-from jetbridge.model.load import TAIL_BYTES, Counters, Load, measure, merged
 
 START = datetime(2026, 1, 1)
 IDLE = b"gpu 0 0 0\n"

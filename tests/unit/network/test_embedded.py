@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, Forbidden, Invalid, NotFound, PortInUse
 from jetbridge.model.context import ADMIN_ID, RequestContext
-from jetbridge.model.network import Binding, Network, NewPort, Port, network_id
+from jetbridge.model.networks.network import Binding, Network, NewPort, Port, network_id
 from jetbridge.network.embedded import EmbeddedPorts, mac_address
 from jetbridge.network.nics import NicRequest, Requested, choose
 from jetbridge.network.ports import visible_networks

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from jetbridge.api.network import routes as network
-from jetbridge.model.network import network_id
+from jetbridge.model.networks.network import network_id
 from tests.unit.api.app import open_api
 from tests.unit.network.hosts import store_host_networks
 

@@ -6,7 +6,7 @@ import sys
 import pytest
 
 from jetbridge.errors import PortBindingFailed
-from jetbridge.model.network import Port
+from jetbridge.model.networks.network import Port
 from jetbridge.network.vifs import SUPPORTED, check_binding
 from jetbridge.pci.port import VnicType
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from jetbridge.client.job_folder import pack
 from jetbridge.formats import job_archive
-from jetbridge.model.job_folder import NOTES
+from jetbridge.model.jobs.job_folder import NOTES
 from jetbridge.virt.in_guest.job_unpack import unpack
 
 

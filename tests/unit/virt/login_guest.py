@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from jetbridge.api.compute.keypairs import generate
-from jetbridge.model.login_offer import after_reading
+from jetbridge.model.guests.login_offer import after_reading
 from jetbridge.virt.in_guest.login_script import login_script
 
 OLD, NEW, OTHER = ({"name": "k", "public_key": f"{generate()[1]} it's $(odd)"} for _ in range(3))

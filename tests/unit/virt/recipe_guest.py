@@ -3,7 +3,7 @@
 import subprocess
 from datetime import datetime
 
-from jetbridge.model.recipe_report import RecipeReport, after_reading
+from jetbridge.model.guests.recipe_report import RecipeReport, after_reading
 from jetbridge.virt.in_guest.recipe_script import recipe_script
 
 A100, V100, K80, RTX_5090 = (("0x10de", product) for product in ("0x20b0", "0x1db4", "0x102d", "0x2b85"))

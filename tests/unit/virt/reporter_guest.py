@@ -6,7 +6,7 @@ The files and the output of nvidia-smi have the formats of the real drivers. ``s
 import struct
 import subprocess
 
-from jetbridge.model.load import PORT
+from jetbridge.model.guests.load import PORT
 from jetbridge.virt.in_guest.load_reporter import reporter
 
 MEMORY_32, MEMORY_64, IO = 0x40200, 0x14220C, 0x40101

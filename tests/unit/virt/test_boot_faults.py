@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from jetbridge.model.job_report import read_report
+from jetbridge.model.jobs.job_report import read_report
 from jetbridge.virt.in_guest.recipe_script import GuestJob
 from tests.unit.virt.recipe_guest import A100, Guest
 

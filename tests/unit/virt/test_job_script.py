@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from jetbridge.client.job_folder import pack
-from jetbridge.model.job_report import JobReport, explain, log_text, read_report, report_lines, without_job_log
+from jetbridge.model.jobs.job_report import JobReport, explain, log_text, read_report, report_lines, without_job_log
 from jetbridge.virt.in_guest.recipe_script import GuestJob, job_on, recipe_script
 from tests.unit.virt.job_guest import JobGuest
 from tests.unit.virt.recipe_guest import A100

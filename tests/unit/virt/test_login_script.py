@@ -2,7 +2,7 @@
 
 import pytest
 
-from jetbridge.model.login_offer import describe, next_offer
+from jetbridge.model.guests.login_offer import describe, next_offer
 from tests.unit.virt.login_guest import DISABLED, NEW, OLD, OTHER, Guest, new, old, other
 
 

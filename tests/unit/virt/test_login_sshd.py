@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from jetbridge.model.login_offer import describe, next_offer
+from jetbridge.model.guests.login_offer import describe, next_offer
 from tests.unit.virt.login_guest import NEW, OLD, Guest, new, old, other
 
 pytestmark = [

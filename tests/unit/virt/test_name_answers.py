@@ -10,7 +10,7 @@ import dns.rcode
 import dns.rrset
 import pytest
 
-from jetbridge.model.guest_names import Naming, ProjectNames, label_of
+from jetbridge.model.networks.guest_names import Naming, ProjectNames, label_of
 from jetbridge.virt.routed import answers, outside_names
 from jetbridge.virt.routed.answers import Asker
 from jetbridge.virt.routed.host_resolver import parse_hosts, parse_resolv_conf

@@ -1,6 +1,6 @@
 """The config drive's network_data.json."""
 
-from jetbridge.model.network import Network, Subnet
+from jetbridge.model.networks.network import Network, Subnet
 from jetbridge.model.server import NetworkRequest
 from jetbridge.virt.network_data import network_data
 

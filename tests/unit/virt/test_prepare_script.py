@@ -9,7 +9,7 @@ import sys
 import pytest
 
 from jetbridge.cli.admin.image_script import chosen_script
-from jetbridge.model.prepared_image import read_progress
+from jetbridge.model.guests.prepared_image import read_progress
 from jetbridge.virt.in_guest.prepare_script import prepare_script
 from jetbridge.virt.in_guest.recipe_script import Downloads, recipe_script
 

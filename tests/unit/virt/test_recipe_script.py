@@ -5,8 +5,8 @@ import shutil
 
 import pytest
 
-from jetbridge.model import readiness
-from jetbridge.model.cuda import Nvlink
+from jetbridge.model.guests import readiness
+from jetbridge.model.guests.cuda import Nvlink
 from jetbridge.virt.in_guest.recipe_script import recipe_script
 from scripts import deb
 from tests.unit.virt.recipe_guest import A100, ARC, CARD, K80, KERNEL, KFD_GPU, RADEON, RTX_5090, V100, Guest

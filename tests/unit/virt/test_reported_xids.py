@@ -2,7 +2,7 @@
 
 import pytest
 
-from jetbridge.model import xid
+from jetbridge.model.guests import xid
 from jetbridge.virt.guest import parse_domain
 from jetbridge.virt.guest.pci_routes import devices_by_route
 from tests.unit.virt.reporter_guest import L40S, ReporterGuest

@@ -2,7 +2,7 @@
 
 import pytest
 
-from jetbridge.model.gpu_report import gpus_in, is_state_line
+from jetbridge.model.guests.gpu_report import gpus_in, is_state_line
 from tests.unit.virt.reporter_guest import (
     ARC,
     BAR_0,

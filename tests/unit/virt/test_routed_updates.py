@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 
 from jetbridge.errors import Conflict, Forbidden, Invalid
-from jetbridge.model import host_network_plan as plan
-from jetbridge.model.host_network import (
+from jetbridge.model.networks import host_network_plan as plan
+from jetbridge.model.networks.host_network import (
     FilterRule,
     HostFacts,
     LocalNetwork,
@@ -20,8 +20,8 @@ from jetbridge.model.host_network import (
     Peer,
     updated,
 )
-from jetbridge.model.routed import HostAddress, RoutedNetwork, RoutedPort, RoutedState
-from jetbridge.model.subnet_choice import free_subnet, parse_subnet
+from jetbridge.model.networks.routed import HostAddress, RoutedNetwork, RoutedPort, RoutedState
+from jetbridge.model.networks.subnet_choice import free_subnet, parse_subnet
 from jetbridge.virt.routed.store import MAX_UPDATES, Store
 from jetbridge.virt.routed.validation import validate
 

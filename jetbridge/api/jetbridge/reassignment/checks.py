@@ -26,11 +26,11 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.server_filter import ServerFilter
 from jetbridge.errors import Conflict, OverQuota
 from jetbridge.identity.resources import People
-from jetbridge.model import causes
+from jetbridge.model import server_changes
 from jetbridge.model.aggregate import TENANT_KEY, Membership
 from jetbridge.model.local_volume import LocalVolume
-from jetbridge.model.network import Network
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.network import Network
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.model.server import Server, VmState
 from jetbridge.model.workflow import GIVE
 from jetbridge.quota import disk_growth, objects
@@ -145,7 +145,7 @@ class Checks:
             host for host, agent in agents.items() if not (agent.forced_down or agent.is_alive(utcnow(), down_time))
         }
         project = servers.find(self.conn, ServerFilter(project_id=server.project_id)) if down else ()
-        if hosts := down & {each.host for each in project if causes.is_on(each)}:
+        if hosts := down & {each.host for each in project if server_changes.is_on(each)}:
             raise Conflict(
                 f"Host {some(hosts)} is down, and runs servers of its project. Their firewall would still trust its"
                 " address. Repeat this when the host is up."

@@ -24,12 +24,12 @@ from jetbridge.db.connection import Connection
 from jetbridge.db.volume_lists import VolumeFilter
 from jetbridge.errors import OverQuota
 from jetbridge.identity.resources import People
-from jetbridge.model import causes
+from jetbridge.model import server_changes
 from jetbridge.model.footprint import restored
 from jetbridge.model.image_use import images_of
+from jetbridge.model.networks.routed import NETWORK_ID
+from jetbridge.model.networks.security_group import default_group_id
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.routed import NETWORK_ID
-from jetbridge.model.security_group import default_group_id
 from jetbridge.model.server import Server
 from jetbridge.model.share import requested_shares
 from jetbridge.network import groups
@@ -53,7 +53,7 @@ def of_change(call: Call, conn: Connection, people: People, change: Change, plan
 def _interrupted(server: Server) -> Iterator[str]:
     if server.has_open_job:
         yield "Its job is ended."
-    elif causes.is_on(server):
+    elif server_changes.is_on(server):
         yield "It is shut down, which ends its programs."
 
 
@@ -63,7 +63,7 @@ def _stopped_by_cancel(
     inside = [uuid for uuid, within in reservation_members.current(conn, utcnow()).items() if within == change.id]
     for server in servers.get_unlocked(conn, inside).values():
         is_stopped_anyway = server.uuid in planned and planned[server.uuid].action != "give"
-        if causes.is_on(server) and not is_stopped_anyway:
+        if server_changes.is_on(server) and not is_stopped_anyway:
             yield f"Server {server.display_name} of {people.user_name(server.user_id)} runs in it, and is stopped."
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import count
 
-from jetbridge.model.guest_names import Naming, default_hostname, label_of, takes_name
+from jetbridge.model.networks.guest_names import Naming, default_hostname, label_of, takes_name
 from jetbridge.model.server import Server
 
 _NAME_LENGTH, _OWNER_LENGTH = 40, 16

@@ -22,7 +22,7 @@ from jetbridge.errors import Conflict, Invalid, JetbridgeError
 from jetbridge.identity import directory, resources
 from jetbridge.identity.directory import Accounts
 from jetbridge.identity.resources import People, Resources
-from jetbridge.model.network import Network
+from jetbridge.model.networks.network import Network
 from jetbridge.model.operation import Operation
 from jetbridge.policy import engine as policy_engine
 from jetbridge.sentences.prose import unclosed

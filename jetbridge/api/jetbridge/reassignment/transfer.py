@@ -24,11 +24,11 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict
 from jetbridge.identity.resources import People
-from jetbridge.model.causes import caused_by
 from jetbridge.model.context import RequestContext
 from jetbridge.model.notice import Kind, for_owner
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
+from jetbridge.model.server_changes import caused_by
 from jetbridge.model.workflow import GIVE
 from jetbridge.network import groups
 from jetbridge.sentences import Sentence

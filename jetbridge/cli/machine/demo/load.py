@@ -13,7 +13,7 @@ from jetbridge.compute.agent import ComputeAgent
 from jetbridge.db import load
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
-from jetbridge.model.load import STEP, Load, Sample
+from jetbridge.model.guests.load import STEP, Load, Sample
 from jetbridge.virt.simulated import SimulatedConnection
 
 _TICK_SECONDS, _TICKS_PER_REPORT = 6, 10

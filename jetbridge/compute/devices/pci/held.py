@@ -12,7 +12,7 @@ from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import claims, compute_nodes, interfaces, pci_devices, used_devices
 from jetbridge.db.connection import Connection
 from jetbridge.model.claim import Role
-from jetbridge.model.guest_warning import GuestWarning
+from jetbridge.model.guests.guest_warning import GuestWarning
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.port import VnicType
 from jetbridge.sentences.message import own

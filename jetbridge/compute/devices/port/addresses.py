@@ -12,9 +12,9 @@ from jetbridge.compute.host import AgentHost
 from jetbridge.db import interfaces, ports, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import DomainNotFound, HypervisorError, PortBindingFailed
-from jetbridge.model.guest_warning import GuestWarning
-from jetbridge.model.network import Port
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.guests.guest_warning import GuestWarning
+from jetbridge.model.networks.network import Port
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest
 from jetbridge.pci.port import VnicType
 from jetbridge.sentences.message import own, worded

@@ -17,9 +17,9 @@ from jetbridge.errors import HypervisorError, PciDeviceNotFound, PortBindingFail
 from jetbridge.model.accelerator import ServerArq
 from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
-from jetbridge.model.host_network import tap_name
-from jetbridge.model.network import Binding, NewPort, Port
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.host_network import tap_name
+from jetbridge.model.networks.network import Binding, NewPort, Port
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest, Server, TaskState
 from jetbridge.network.vifs import check_binding
 from jetbridge.pci.device import DeviceType, PciDevice

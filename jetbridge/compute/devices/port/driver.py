@@ -23,7 +23,7 @@ from jetbridge.compute.host import log_fields
 from jetbridge.db import interfaces
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.context import RequestContext
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.model.server import NetworkRequest
 from jetbridge.model.verdict import Selection
 from jetbridge.model.workflow import is_deleting

@@ -10,7 +10,7 @@ from jetbridge.compute.devices.port import warnings
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import interfaces
 from jetbridge.errors import PortBindingFailed
-from jetbridge.model.network import Plug, Port
+from jetbridge.model.networks.network import Plug, Port
 from jetbridge.model.server import NetworkRequest
 from jetbridge.network.vifs import plug_of
 

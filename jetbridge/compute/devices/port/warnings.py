@@ -9,8 +9,8 @@ from jetbridge.compute import guest_warnings
 from jetbridge.compute.host import AgentHost
 from jetbridge.db import interfaces
 from jetbridge.errors import NetworkServiceFailed
-from jetbridge.model.guest_warning import GuestWarning
-from jetbridge.model.network import Port
+from jetbridge.model.guests.guest_warning import GuestWarning
+from jetbridge.model.networks.network import Port
 from jetbridge.model.server import NetworkRequest
 from jetbridge.sentences.message import own
 

@@ -1,4 +1,4 @@
-# Runs the job of this start at most once, in a unit of its own. model/job_report.py reads its lines.
+# Runs the job of this start at most once, in a unit of its own. model/jobs/job_report.py reads its lines.
 # The guest never powers off by itself: the host stops it after the result.
 
 job_marker=$root/var/lib/jetbridge-jobs/$job_id

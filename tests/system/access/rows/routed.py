@@ -1,6 +1,6 @@
 """Expected access to security groups, subnets, floating IPs and tags. ``table.py`` explains the rows."""
 
-from jetbridge.model.routed import NETWORK_ID, SUBNET_ID
+from jetbridge.model.networks.routed import NETWORK_ID, SUBNET_ID
 from tests.system.access.table import (
     ADMIN,
     ANY_MEMBER,

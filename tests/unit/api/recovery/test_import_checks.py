@@ -6,8 +6,8 @@ import pytest
 
 from jetbridge.api.jetbridge.recovery.rules import import_checks
 from jetbridge.errors import Conflict, Invalid, NotFound
-from jetbridge.model.network import Network
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.network import Network
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.model.waiting import WAIT_KEY
 from tests.unit.api.recovery.build import SMALL
 

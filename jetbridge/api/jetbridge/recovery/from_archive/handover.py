@@ -14,7 +14,7 @@ from jetbridge.api.jetbridge.recovery.from_archive.upload import Upload
 from jetbridge.db import guest_warnings, operations, request_specs, servers, shelved_firmware
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Forbidden, Invalid
-from jetbridge.model.guest_warning import UNDEFINED
+from jetbridge.model.guests.guest_warning import UNDEFINED
 from jetbridge.model.operation import UNFINISHED, Operation
 from jetbridge.model.workflow import Update, storing
 from jetbridge.steps import admission, workflows

@@ -26,8 +26,8 @@ from jetbridge.model import hardware_version
 from jetbridge.model.firmware import IMPORTED
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.image import Image, ImageStatus
-from jetbridge.model.network import Network
-from jetbridge.model.security_group import NO_GROUP
+from jetbridge.model.networks.network import Network
+from jetbridge.model.networks.security_group import NO_GROUP
 from jetbridge.model.share import SHARE_HINT
 from jetbridge.network.nics import ResolvedNic, choose
 from jetbridge.network.ports import visible_networks

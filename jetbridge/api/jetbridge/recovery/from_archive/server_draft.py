@@ -34,9 +34,9 @@ from jetbridge.model.backup import Kind, Record
 from jetbridge.model.firmware import recorded, with_firmware
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import reduced, restored
-from jetbridge.model.guest_names import default_hostname
+from jetbridge.model.networks.guest_names import default_hostname
+from jetbridge.model.networks.security_group import default_group_id
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.security_group import default_group_id
 from jetbridge.model.server import Footprint, PowerState, Server, VmState
 from jetbridge.model.workflow import ACTIONS
 from jetbridge.network.embedded import mac_address

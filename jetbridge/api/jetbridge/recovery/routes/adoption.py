@@ -25,7 +25,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.codec import flavor_from_json
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, JetbridgeError, NotFound
-from jetbridge.model import adoption, causes
+from jetbridge.model import adoption, server_changes
 from jetbridge.model.adoption import Change, Goal, Item
 from jetbridge.model.disk import DiskKind, UnusedDisk
 from jetbridge.model.footprint import wants_devices
@@ -102,7 +102,7 @@ def _owed_starts(call: Call, stored: Mapping[str, StoredGoal], planned: set[str]
     """Return the starts that an earlier adoption owes, by server. Forget the goals that no longer matter."""
     with call.services.database.read() as conn:
         found = servers.get_many(conn, stored)
-        starts = actions.latest(conn, list(found), causes.STARTS)
+        starts = actions.latest(conn, list(found), server_changes.STARTS)
     owed, reached = {}, []
     for uuid, server in sorted(found.items()):
         if _is_start_owed(server, stored[uuid], starts.get(uuid)):

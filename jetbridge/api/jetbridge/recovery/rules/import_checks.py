@@ -7,8 +7,8 @@ from collections.abc import Iterable, Sequence
 from jetbridge.errors import Conflict, Invalid, NotFound
 from jetbridge.findings import ERROR
 from jetbridge.model.flavor import Flavor
-from jetbridge.model.network import Network
-from jetbridge.model.routed import NETWORK_ID
+from jetbridge.model.networks.network import Network
+from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.model.waiting import wait_seconds
 from jetbridge.reasons import some
 from jetbridge.views.findings import FindingView

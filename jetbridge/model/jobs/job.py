@@ -20,10 +20,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from jetbridge.model import job_report
-from jetbridge.model.job_folder import JobFolder
-from jetbridge.model.job_report import JobReport
-from jetbridge.model.recipe_report import FIRST_LINE_WITHIN, NEXT_LINE_WITHIN, RecipeReport
+from jetbridge.model.guests.recipe_report import FIRST_LINE_WITHIN, NEXT_LINE_WITHIN, RecipeReport
+from jetbridge.model.jobs import job_report
+from jetbridge.model.jobs.job_folder import JobFolder
+from jetbridge.model.jobs.job_report import JobReport
 from jetbridge.sentences import Sentence
 from jetbridge.sentences.prose import unclosed
 

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from ipaddress import IPv4Network
 
-from jetbridge.model.guest_names import Naming
+from jetbridge.model.networks.guest_names import Naming
 
 BRIDGE = "jetbridge0"
 WIREGUARD = "jetbridge-wg"

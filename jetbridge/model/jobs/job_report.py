@@ -17,7 +17,7 @@ import base64
 import re
 from typing import NamedTuple
 
-from jetbridge.model.recipes import RECIPES
+from jetbridge.model.guests.recipes import RECIPES
 from jetbridge.printable import is_printable
 
 PREFIX = "jetbridge-job:"

@@ -7,12 +7,11 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Generic, NamedTuple, TypeVar
 
-from jetbridge.model import gpu_state, kernel_panic, rocm
-from jetbridge.model.cuda import Compute, compute_of
-from jetbridge.model.gpu_state import GpuStatus
-from jetbridge.model.guest_warning import GuestWarning
-from jetbridge.model.job_advice import sparing_job
-from jetbridge.model.recipe_report import (
+from jetbridge.model.guests import gpu_state, kernel_panic, rocm
+from jetbridge.model.guests.cuda import Compute, compute_of
+from jetbridge.model.guests.gpu_state import GpuStatus
+from jetbridge.model.guests.guest_warning import GuestWarning
+from jetbridge.model.guests.recipe_report import (
     BOOT,
     COMPILER,
     COMPUTE,
@@ -25,7 +24,8 @@ from jetbridge.model.recipe_report import (
     USER_DATA,
     RecipeReport,
 )
-from jetbridge.model.recipes import GPU_DRIVER, JUPYTER_UNIT, NVIDIA, RECIPES, RECIPES_KEY, SCRIPT, requested
+from jetbridge.model.guests.recipes import GPU_DRIVER, JUPYTER_UNIT, NVIDIA, RECIPES, RECIPES_KEY, SCRIPT, requested
+from jetbridge.model.job_advice import sparing_job
 from jetbridge.model.server import PowerState, Server, VmState
 from jetbridge.views.states import ReadinessState, RecipeState
 

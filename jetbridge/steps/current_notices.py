@@ -24,7 +24,8 @@ from jetbridge.db import (
 )
 from jetbridge.db.connection import Connection
 from jetbridge.db.services import Service
-from jetbridge.model import causes, kernel_panic, states
+from jetbridge.model import server_changes, states
+from jetbridge.model.guests import kernel_panic
 from jetbridge.model.notice import FAULT_CHECK_SECONDS, LASTING, NEWS_FOR, OF_RESERVATIONS, OF_SERVERS, Kind, Notice
 from jetbridge.model.server import PowerState, Server, TaskState, VmState
 from jetbridge.model.time_limit import has_limit
@@ -34,7 +35,7 @@ _FINAL = (Kind.VOLUME_DELETED, Kind.RESERVATION_CANCELLED, Kind.QUOTA_CHANGED, K
 _OF_ONE_TURN = (Kind.STARTED, Kind.WAIT_FAILED)
 """The next request to start the server outdates these."""
 
-_POWER_ONS = (*causes.STARTS, states.SOFT_REBOOT.name, states.HARD_REBOOT.name)
+_POWER_ONS = (*server_changes.STARTS, states.SOFT_REBOOT.name, states.HARD_REBOOT.name)
 
 _MISSED_CHECKS = 2.5
 """After this many intervals without a sighting, a fault is no longer shown, though its end is not announced yet."""
@@ -107,7 +108,7 @@ def _of_servers(conn: Connection, found: Sequence[Notice], now: datetime) -> lis
     existing = servers.get_unlocked(conn, [each.subject for each in found])
     found = [each for each in found if each.subject in existing]
     idle = _idle_warnings(conn, [each.subject for each in found if each.code == stop_warnings.IDLE], now)
-    starts = actions.latest(conn, [each.subject for each in found if each.kind in _OF_ONE_TURN], causes.STARTS)
+    starts = actions.latest(conn, [each.subject for each in found if each.kind in _OF_ONE_TURN], server_changes.STARTS)
     hosts = {existing[each.subject].host for each in found if each.kind is Kind.UNREACHABLE}
     agents = services.computes(conn, set(filter(None, hosts))) if hosts else {}
 

@@ -6,7 +6,7 @@ import enum
 import re
 from typing import NamedTuple
 
-from jetbridge.model import rocm
+from jetbridge.model.guests import rocm
 from jetbridge.pci.gpu_models import FIRST_BLACKWELL
 
 CUDA_13_BRANCH = 580

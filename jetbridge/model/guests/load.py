@@ -12,8 +12,8 @@ from statistics import fmean
 from typing import NamedTuple
 
 from jetbridge.limits import LOAD_DAYS
-from jetbridge.model import gpu_report
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.guests import gpu_report
 from jetbridge.pci.parsing import lenient_bool
 
 REPORT_KEY = "jetbridge:report_load"

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from ipaddress import IPv4Address, IPv4Interface, IPv4Network, ip_address
 
-from jetbridge.model.host_network import (
+from jetbridge.model.networks.host_network import (
     FilterRule,
     HostFacts,
     LocalNetwork,
@@ -19,9 +19,9 @@ from jetbridge.model.host_network import (
     Passage,
     Peer,
 )
-from jetbridge.model.routed import HostAddress, RoutedPort, RoutedState
-from jetbridge.model.security_group import Rule
-from jetbridge.model.way_out import is_unrestricted
+from jetbridge.model.networks.outbound_access import is_unrestricted
+from jetbridge.model.networks.routed import HostAddress, RoutedPort, RoutedState
+from jetbridge.model.networks.security_group import Rule
 
 MAX_HOST_ADDRESSES = 256
 

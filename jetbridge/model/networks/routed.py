@@ -7,11 +7,11 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from ipaddress import IPv4Network
 
-from jetbridge.model.guest_names import Naming
-from jetbridge.model.network import Subnet, network_id
-from jetbridge.model.security_group import Rule
+from jetbridge.model.networks.guest_names import Naming
+from jetbridge.model.networks.network import Subnet, network_id
+from jetbridge.model.networks.outbound_access import DEFAULT_DESTINATIONS, Destination
+from jetbridge.model.networks.security_group import Rule
 from jetbridge.model.server import NetworkRequest
-from jetbridge.model.way_out import DEFAULT_DESTINATIONS, Destination
 
 HOST_NETWORK = "jetbridge-routed"
 """Its libvirt network on every host. The Network API shows it as ``default``."""

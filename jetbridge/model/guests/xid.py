@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from itertools import islice
 from typing import NamedTuple
 
-from jetbridge.model.guest_warning import NOTED, GuestWarning
+from jetbridge.model.guests.guest_warning import NOTED, GuestWarning
 from jetbridge.sentences.message import own
 
 PREFIX = "jetbridge-xid:"

@@ -11,9 +11,9 @@ from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from jetbridge.model.login_name import plain_name
-from jetbridge.model.login_offer import CLOUD_INIT_FINISHED
-from jetbridge.model.recipes import RECIPES
+from jetbridge.model.guests.login_name import plain_name
+from jetbridge.model.guests.login_offer import CLOUD_INIT_FINISHED
+from jetbridge.model.guests.recipes import RECIPES
 
 PREFIX = "jetbridge-recipes:"
 BOOT = "boot"

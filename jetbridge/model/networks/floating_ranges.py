@@ -8,8 +8,8 @@ from itertools import pairwise
 
 from jetbridge import limits
 from jetbridge.errors import Conflict, Invalid
-from jetbridge.model.network import Subnet
-from jetbridge.model.routed import HostAddress, RoutedNetwork
+from jetbridge.model.networks.network import Subnet
+from jetbridge.model.networks.routed import HostAddress, RoutedNetwork
 
 Hosts = Mapping[str, Sequence[HostAddress]]
 

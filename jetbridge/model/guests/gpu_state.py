@@ -6,9 +6,9 @@ import enum
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from jetbridge.model.gpu_report import ReportedGpu
+from jetbridge.model.guests.gpu_report import ReportedGpu
+from jetbridge.model.guests.load import REPORT_KEY, reports_load
 from jetbridge.model.job_advice import sparing_job
-from jetbridge.model.load import REPORT_KEY, reports_load
 from jetbridge.model.server import PowerState, Server
 
 _NVIDIA, _AMD, _INTEL = "10de", "1002", "8086"

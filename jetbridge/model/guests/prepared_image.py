@@ -9,7 +9,8 @@ import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
-from jetbridge.model.cuda import (
+from jetbridge.model.gpu_flavor import PYTORCH_DISK_GB
+from jetbridge.model.guests.cuda import (
     BLACKWELL_BRANCH,
     CUDA_13_BRANCH,
     Generation,
@@ -17,8 +18,7 @@ from jetbridge.model.cuda import (
     generation_of,
     pytorch_install_for,
 )
-from jetbridge.model.gpu_flavor import PYTORCH_DISK_GB
-from jetbridge.model.recipes import GPU_DRIVER, JUPYTER, NVIDIA
+from jetbridge.model.guests.recipes import GPU_DRIVER, JUPYTER, NVIDIA
 
 if TYPE_CHECKING:
     from jetbridge.views.launch import PreparedContents

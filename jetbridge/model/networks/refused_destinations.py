@@ -9,7 +9,7 @@ from ipaddress import IPv4Address, IPv4Network
 
 from jetbridge.errors import Invalid
 from jetbridge.findings import INFO, Finding
-from jetbridge.model.way_out import EVERYTHING, NAMED_TARGETS, Destination, parse_target
+from jetbridge.model.networks.outbound_access import EVERYTHING, NAMED_TARGETS, Destination, parse_target
 
 KEEP_SECONDS = 24 * 3600
 MAX_RECORDED = 256

@@ -1,0 +1,1 @@
+"""A server's job, its folder and its result. Pure."""

@@ -1,0 +1,1 @@
+"""Networks, ports, security groups and outbound access. Pure."""
