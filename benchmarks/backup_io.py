@@ -23,8 +23,8 @@ from jetbridge.image.tiny import tiny_disk
 from lab.private_host import private_host
 from tests.guest.clouds import RealCloud
 from tests.guest.two_hosts import upload
-from tests.system.moves import Guest
-from tests.system.volumes import Volume
+from tests.system.support.moves import Guest
+from tests.system.support.volumes import Volume
 
 SECTOR = 512
 

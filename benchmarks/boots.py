@@ -28,7 +28,7 @@ from benchmarks.profiled import profiled
 from benchmarks.running import GPUS, HERE, MODES, Client, Service, all_in_one
 from benchmarks.separate import separate_services
 from tests.peer.process import PYTHON as NOVA_PYTHON
-from tests.system.released_agents import unpack
+from tests.system.support.released_agents import unpack
 
 PARTS = (0.5, 0.75, 1.1)
 """Fractions of --rate."""

@@ -19,7 +19,7 @@ from pathlib import Path
 
 from benchmarks.measure import report
 from benchmarks.running import HERE, Client, all_in_one
-from tests.system.released_agents import unpack
+from tests.system.support.released_agents import unpack
 
 SERVERS = 20
 PROGRAM = [sys.executable, "-c", "from jetbridge.cli.main import main; main()"]

@@ -18,7 +18,7 @@ from pathlib import Path
 from statistics import median
 
 from benchmarks.measure import report
-from tests.system.cloud import Cloud, fleet, gpu, host, running
+from tests.system.support.cloud import Cloud, fleet, gpu, host, running
 
 REPEAT = 25
 TABLES = {

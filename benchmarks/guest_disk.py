@@ -14,7 +14,7 @@ from lab.private_host import PrivateHost, private_host
 from lab.small_linux import COMMAND_LINE, small_linux
 from tests.guest.clouds import RealCloud
 from tests.guest.two_hosts import upload
-from tests.system.moves import Guest
+from tests.system.support.moves import Guest
 
 # The guest rests before each phase, so that the host can read its counters. It times the phases itself.
 # It writes what it reads from its empty disk, because an emulated CPU would spend more on copying than the host on I/O.

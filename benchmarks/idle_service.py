@@ -20,7 +20,7 @@ from benchmarks.running import HERE, Client, Service, all_in_one
 from jetbridge.config.settings import Settings
 from jetbridge.model.guests.load import REPORT_KEY
 from jetbridge.virt.storage import LOAD_REPORTS
-from tests.system.released_agents import unpack
+from tests.system.support.released_agents import unpack
 
 REPORT_SECONDS = 60
 

@@ -31,9 +31,9 @@ from jetbridge.image.tiny import tiny_disk
 from lab.private_host import private_host
 from tests.guest.two_hosts import upload
 from tests.servers.ssh import ssh_command
-from tests.system.cloud import Cloud
-from tests.system.moves import Guest
-from tests.system.volumes import Volume
+from tests.system.support.cloud import Cloud
+from tests.system.support.moves import Guest
+from tests.system.support.volumes import Volume
 
 POLL_SECONDS = 0.1
 WAIT_FOR_ORPHANS = ("unshare", "--pid", "--fork", "sh", "-c", '"$@"; sleep 0.05', "sh")

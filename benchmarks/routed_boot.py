@@ -24,7 +24,7 @@ from jetbridge.model.context import ADMIN_ID
 from jetbridge.model.networks.network import Port
 from jetbridge.model.networks.routed import NETWORK_ID
 from jetbridge.model.networks.security_group import default_group_id
-from tests.system.cloud import Cloud, fleet, host, running
+from tests.system.support.cloud import Cloud, fleet, host, running
 
 SETTLE_SECONDS = 1.5 * POLL_SECONDS
 

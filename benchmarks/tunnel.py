@@ -27,7 +27,7 @@ from jetbridge.virt import guest_link
 from jetbridge.virt.simulated.tunnels import SimulatedTunnels
 from jetbridge.virt.tunnels import Connect
 from tests.servers.certificates import Certificates
-from tests.system.cloud import TLS, Cloud, fleet, host, running
+from tests.system.support.cloud import TLS, Cloud, fleet, host, running
 
 CLIENT_PID = Path("/run/client.pid")
 BRIDGE, TAP = "virbr0", "vnet0"

@@ -22,7 +22,7 @@ from typing import Any
 from benchmarks.hand_over import Bench
 from benchmarks.measure import report
 from benchmarks.running import GPUS, Service, all_in_one
-from tests.system.history import THREE_YEARS, repeat_history
+from tests.system.support.history import THREE_YEARS, repeat_history
 
 HOSTS, WATCHERS, STOPPED = 2, 30, 12
 POLL_SECONDS = 5

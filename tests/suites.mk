@@ -37,15 +37,15 @@ joined: $(VENV)/.servers ## The system tests with every host joined
 	JETBRIDGE_TEST_DEPLOYMENT=joined $(PYTEST) --all -n 3 --dist worksteal tests/system
 
 placement: $(VENV)/.servers ## An external Placement on PostgreSQL, and its races on MariaDB
-	JETBRIDGE_TEST_PLACEMENT=postgresql $(PYTEST) --all tests/system/test_placement_*.py
-	JETBRIDGE_TEST_PLACEMENT=mariadb $(PYTEST) --all tests/system/test_placement_races.py
+	JETBRIDGE_TEST_PLACEMENT=postgresql $(PYTEST) --all tests/system/placement/test_placement_*.py
+	JETBRIDGE_TEST_PLACEMENT=mariadb $(PYTEST) --all tests/system/placement/test_placement_races.py
 
 kill: $(VENV)/.servers ## SIGKILL at every step of every operation
 	$(PYTEST) --all $(or $(ONLY_CI),-n 3 --dist worksteal -m release) tests/kill
 
 load: $(VENV)/.servers ## 200 boots at once, races and restarts on database servers, and the tests marked long_only
 	$(PYTEST) --all tests/long/test_load.py
-	$(PYTEST) --long -m "not long_only" tests/system/test_boot_races.py tests/system/test_placement_races.py tests/system/test_database_restart.py tests/system/test_vgpu.py::$(VGPU_CHURN)
+	$(PYTEST) --long -m "not long_only" tests/system/servers/test_boot_races.py tests/system/placement/test_placement_races.py tests/system/services/test_database_restart.py tests/system/devices/test_vgpu.py::$(VGPU_CHURN)
 	$(PYTEST) --long -m long_only
 
 failover: $(VENV)/.servers ## Failovers of RabbitMQ, PostgreSQL and MariaDB
@@ -53,7 +53,7 @@ failover: $(VENV)/.servers ## Failovers of RabbitMQ, PostgreSQL and MariaDB
 
 long: $(VENV)/.servers ## Random tests that take hours. SEED repeats a run
 	$(PYTEST) --all tests/long $(addprefix --ignore=tests/long/test_,load.py failover.py rabbitmq_cluster.py) $(if $(SEED),--seed $(SEED)) $(if $(OPERATIONS),--operations $(OPERATIONS))
-	$(PYTEST) --timeout 0 --long tests/unit/compute/test_tracker_properties.py tests/system/test_api_properties.py tests/system/test_lying_host.py $(if $(SEED),--hypothesis-seed $(SEED))
+	$(PYTEST) --timeout 0 --long tests/unit/compute/test_tracker_properties.py tests/system/api/test_api_properties.py tests/system/hosts/test_lying_host.py $(if $(SEED),--hypothesis-seed $(SEED))
 
 team: $(VENV)/.test ## The simulated team, for each of SEEDS
 	printf '%s\n' $(SEEDS) | xargs -P 2 -I SEED scripts/offline $(BIN)/python -m tests.long --seed SEED --operations $(or $(OPERATIONS),1000)

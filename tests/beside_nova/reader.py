@@ -15,9 +15,9 @@ import yaml
 
 from tests.openstack.services import PASSWORD, wait_for, write_ini
 from tests.servers.ports import free_port
-from tests.system.cloud import T4, gpu, host
-from tests.system.forked_commands import folder_with_commands
-from tests.system.transcript import Shell, check_command, commands_of
+from tests.system.support.cloud import T4, gpu, host
+from tests.system.support.forked_commands import folder_with_commands
+from tests.system.support.transcript import Shell, check_command, commands_of
 
 PAGE = Path(__file__).parents[2] / "docs/how-to/from-nova.md"
 GUIDE = PAGE.with_name("openstack.md")

@@ -14,8 +14,8 @@ from tests.beside_nova.second_region import running_region
 from tests.openstack.cinder import running_cinder
 from tests.openstack.services import PASSWORD, VENV, wait_for
 from tests.openstack.users import ports_of
-from tests.system.forked_commands import folder_with_commands
-from tests.system.transcript import Shell
+from tests.system.support.forked_commands import folder_with_commands
+from tests.system.support.transcript import Shell
 
 
 def catalog(openstack):

@@ -7,7 +7,7 @@ import pytest
 from jetbridge.cli.main import run
 from tests.connections import connected
 from tests.openstack.services import wait_for, write_ini
-from tests.system.cloud import fleet, gpu, host, running
+from tests.system.support.cloud import fleet, gpu, host, running
 
 
 @pytest.fixture

@@ -9,9 +9,9 @@ import yaml
 
 from jetbridge.install.plan import CLOUDS, TLS
 from tests.clients.tools import Computer
-from tests.system.cloud import SHARED_POOL, fleet, gpu, host
-from tests.system.installation import installed
-from tests.system.invariants import check_at_rest
+from tests.system.support.cloud import SHARED_POOL, fleet, gpu, host
+from tests.system.support.installation import installed
+from tests.system.support.invariants import check_at_rest
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
 _numbers = itertools.count()

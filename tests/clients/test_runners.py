@@ -8,8 +8,8 @@ from concurrent.futures import ThreadPoolExecutor
 import httpx
 import pytest
 
-from tests.system.cloud import SHARED_POOL
-from tests.system.invariants import check_always
+from tests.system.support.cloud import SHARED_POOL
+from tests.system.support.invariants import check_always
 
 pytestmark = pytest.mark.timeout(1200)
 

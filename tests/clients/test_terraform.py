@@ -7,7 +7,7 @@ import pytest
 
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.clients.tools import EXAMPLES, configure_tofu
-from tests.system.block_storage import BlockStorage
+from tests.system.support.block_storage import BlockStorage
 
 pytestmark = pytest.mark.timeout(1800)
 

@@ -9,8 +9,8 @@ from pathlib import Path
 from playwright.sync_api import expect
 
 from tests.console.steps import button, wait_until_loaded
-from tests.system.cloud import DEADLINE
-from tests.system.flaky_proxy import flaky_proxy
+from tests.system.support.cloud import DEADLINE
+from tests.system.support.flaky_proxy import flaky_proxy
 
 STATIC = Path(str(files("jetbridge.api.console") / "static"))
 FORMS = "/ui/components/forms.js"

@@ -15,7 +15,7 @@ from playwright.sync_api import expect
 from jetbridge.config.settings import Settings
 from tests.console.browser import chromium
 from tests.declared_results import fail_on_undeclared_results, undeclared_results  # noqa: F401
-from tests.system.cloud import fleet, gpu, host, running
+from tests.system.support.cloud import fleet, gpu, host, running
 
 TIMEOUT_MS = 60_000
 PASSWORD = "correct horse"

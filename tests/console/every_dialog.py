@@ -9,11 +9,11 @@ from jetbridge.api.compute.keypairs import generate
 from tests.console.conftest import PASSWORD
 from tests.console.steps import accept_licence, boot_as, button, row, submit_password
 from tests.servers.mail import MailServer
-from tests.system import routed
-from tests.system.drives import add_iso
-from tests.system.loads import IDLE_LIMIT
-from tests.system.queues import RELEASE, gpus
-from tests.system.volumes import Volume
+from tests.system.support import routed
+from tests.system.support.drives import add_iso
+from tests.system.support.loads import IDLE_LIMIT
+from tests.system.support.queues import RELEASE, gpus
+from tests.system.support.volumes import Volume
 
 NEW_PASSWORD = {"New password": "a new secret", "Repeat the password": "a new secret"}
 

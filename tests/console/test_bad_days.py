@@ -19,9 +19,9 @@ from tests.console.steps import (
     submit_password,
     visit,
 )
-from tests.system.cloud import T4_ALIAS, fleet, gpu, host, running
-from tests.system.drains import held_drain
-from tests.system.queues import gpus
+from tests.system.support.cloud import T4_ALIAS, fleet, gpu, host, running
+from tests.system.support.drains import held_drain
+from tests.system.support.queues import gpus
 
 pytestmark = pytest.mark.ci
 

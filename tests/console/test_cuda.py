@@ -4,8 +4,8 @@ from playwright.sync_api import expect
 
 from jetbridge.model.guests.recipes import RECIPES_KEY
 from tests.console.steps import boot_as, check_layout, sign_in
-from tests.system import recipes
-from tests.system.moves import Guest
+from tests.system.support import recipes
+from tests.system.support.moves import Guest
 
 
 def test_the_page_shows_the_cuda_version_its_pytorch_and_why_the_driver_is_old(page, cloud):

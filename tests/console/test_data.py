@@ -19,8 +19,8 @@ from tests.console.steps import (
     submit,
     visit,
 )
-from tests.system.cloud import fleet, host
-from tests.system.drives import add_iso
+from tests.system.support.cloud import fleet, host
+from tests.system.support.drives import add_iso
 
 
 def test_a_volume_is_created_attached_extended_copied_detached_and_deleted(page, cloud):

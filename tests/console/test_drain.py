@@ -4,10 +4,10 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.console.steps import confirm, link, serious_violations, visit
-from tests.system.cloud import fleet, gpu, host, running
-from tests.system.drains import held_drain
-from tests.system.moves import Guest, delete_all
-from tests.system.volumes import Volume
+from tests.system.support.cloud import fleet, gpu, host, running
+from tests.system.support.drains import held_drain
+from tests.system.support.moves import Guest, delete_all
+from tests.system.support.volumes import Volume
 
 pytestmark = pytest.mark.ci
 

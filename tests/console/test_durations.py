@@ -5,8 +5,8 @@ from playwright.sync_api import expect
 
 from tests.console.conftest import cloud_with_users
 from tests.console.steps import act, boot_as, button, check_layout, confirm, launch, sign_in
-from tests.system.cloud import fleet, gpu, host
-from tests.system.queues import RELEASE, WAIT, gpus
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.queues import RELEASE, WAIT, gpus
 
 FIELD = "Needed for (optional)"
 

@@ -11,8 +11,8 @@ from tests.console.bad_line import action_labels, bad_line, places_in_source
 from tests.console.conftest import USERS, cloud_with_users
 from tests.console.every_dialog import TOURS
 from tests.console.steps import sign_in
-from tests.system.cloud import fleet, gpu, host
-from tests.system.queues import gpus
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.queues import gpus
 
 SHARE = {"path": "/data/imagenet", "projects": "admin"}
 

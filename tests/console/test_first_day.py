@@ -22,7 +22,7 @@ from tests.console.steps import (
     visit,
     wait_until_loaded,
 )
-from tests.system.tutorial_machine import Machine
+from tests.system.support.tutorial_machine import Machine
 
 
 @pytest.fixture

@@ -5,9 +5,9 @@ from playwright.sync_api import expect
 from tests.console.conftest import cloud_with_users
 from tests.console.steps import boot_as, check_layout, link, server_row, sign_in
 from tests.device_xml import hostdev_xml
-from tests.system.cloud import fleet, gpu, host
-from tests.system.loads import REPORTS, Loads, state_line
-from tests.system.queues import gpus
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.loads import REPORTS, Loads, state_line
+from tests.system.support.queues import gpus
 
 
 def test_a_member_sees_each_gpus_state_with_the_next_step_and_a_warning(page, tmp_path):

@@ -4,8 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.console.steps import act, confirm, link, serious_violations, visit
-from tests.system.cloud import T4_ALIAS, fleet, gpu, host, running
 from tests.system.hardware.cards import Board
+from tests.system.support.cloud import T4_ALIAS, fleet, gpu, host, running
 
 H100 = {"name": "H100", "vendor_id": "10de", "product_id": "2330", "device_type": "type-PF"}
 A40 = gpu(0x65, product_id="2235", driver="nvidia", mdev_types={"nvidia-566": {"available": 4}})

@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.console.steps import button, check_layout, launch, more_options, sign_in, visit
-from tests.system.cloud import fleet, gpu, host, running
-from tests.system.jobs import Jobs
-from tests.system.queues import gpus
+from tests.system.support.cloud import fleet, gpu, host, running
+from tests.system.support.jobs import Jobs
+from tests.system.support.queues import gpus
 
 pytestmark = pytest.mark.ci
 

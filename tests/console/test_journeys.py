@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.console.steps import button, link, visit
-from tests.system.forked_commands import folder_with_commands
+from tests.system.support.forked_commands import folder_with_commands
 
 # By server name: how it gets its device, text expected in the trace's steps, and text expected from their commands.
 JOURNEYS = {

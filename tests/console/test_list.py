@@ -9,10 +9,10 @@ from playwright.sync_api import expect
 
 from tests.console.conftest import PASSWORD, USERS, cloud_with_users
 from tests.console.steps import boot_as, button, check_layout, launch, more_options, server_row, sign_in, submit
-from tests.system import recipes
-from tests.system.cloud import fleet, gpu, host
-from tests.system.firmware import add_image
-from tests.system.moves import Guest
+from tests.system.support import recipes
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.firmware import add_image
+from tests.system.support.moves import Guest
 
 pytestmark = pytest.mark.ci
 

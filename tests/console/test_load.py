@@ -4,9 +4,9 @@ from playwright.sync_api import expect
 
 from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import boot_as, check_layout, confirm, link, server_row, sign_in, visit
-from tests.system.cloud import fleet, gpu, host
-from tests.system.loads import BUSY, IDLE, IDLE_LIMIT, UNTIL_WARNED, Loads
-from tests.system.queues import gpus
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.loads import BUSY, IDLE, IDLE_LIMIT, UNTIL_WARNED, Loads
+from tests.system.support.queues import gpus
 
 
 def test_the_demo_plots_a_day_of_load(page, demo):

@@ -27,10 +27,10 @@ from tests.console.steps import (
     visit,
     wait_until_loaded,
 )
-from tests.system import recipes, routed
-from tests.system.cloud import fleet, gpu, host
-from tests.system.firmware import add_image
-from tests.system.moves import Guest
+from tests.system.support import recipes, routed
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.firmware import add_image
+from tests.system.support.moves import Guest
 
 pytestmark = pytest.mark.ci
 

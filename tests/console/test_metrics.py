@@ -9,7 +9,7 @@ import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from jetbridge.compute.periodic_audit import record_audit
-from tests.system.cloud import fleet, gpu, host, running
+from tests.system.support.cloud import fleet, gpu, host, running
 
 pytestmark = pytest.mark.ci
 

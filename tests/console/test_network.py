@@ -15,7 +15,7 @@ from tests.console.steps import (
     submit,
     visit,
 )
-from tests.system import routed
+from tests.system.support import routed
 
 
 def test_a_member_opens_a_port_to_the_lan_on_addresses_that_an_admin_offers(page, tmp_path):

@@ -3,8 +3,8 @@
 from playwright.sync_api import expect
 
 from tests.console.steps import boot_as, button, check_layout, link, server_row, sign_in
-from tests.system.moves import force_down
-from tests.system.queues import gpus, limit
+from tests.system.support.moves import force_down
+from tests.system.support.queues import gpus, limit
 
 NAME = "<b>mine</b>"
 

@@ -9,8 +9,8 @@ from playwright.sync_api import expect
 from jetbridge.api.compute.keypairs import generate
 from tests.console.conftest import PASSWORD, USERS, cloud_with_users
 from tests.console.steps import boot_as, button, check_layout, commands, more_options, sign_in, submit, visit
-from tests.system import routed
-from tests.system.volumes import Volume
+from tests.system.support import routed
+from tests.system.support.volumes import Volume
 
 pytestmark = pytest.mark.ci
 

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from jetbridge.config.settings import Settings
 from tests.console.steps import button, layout_problems, link, serious_violations, visit, wait_until_loaded
-from tests.system.cloud import fleet, gpu, host, running
+from tests.system.support.cloud import fleet, gpu, host, running
 
 pytestmark = pytest.mark.ci
 

@@ -6,8 +6,8 @@ from playwright.sync_api import expect
 from jetbridge.api.compute.keypairs import generate
 from tests.console.conftest import PASSWORD, USERS, cloud_with_users
 from tests.console.steps import boot_as, button, check_layout, link, row, sign_in, submit, visit
-from tests.system.cloud import fleet, gpu, host
-from tests.system.volumes import Volume
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.volumes import Volume
 
 PEOPLE = {**USERS, "ann": "vision:member", "kim": "kim:member", "mo": "mo:member", "rex": "rex:member"}
 

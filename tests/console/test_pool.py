@@ -4,8 +4,8 @@ from playwright.sync_api import expect
 
 from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import act, boot_as, button, check_layout, confirm, open_journey, sign_in, submit
-from tests.system.cloud import fleet, gpu, host
-from tests.system.gates import Gates
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.gates import Gates
 
 SPECS = {"pci_passthrough:alias": "GPU:1", "jetbridge:release_on_stop": "true"}
 

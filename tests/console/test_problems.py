@@ -5,8 +5,8 @@ from playwright.sync_api import expect
 
 from jetbridge.api.health.faults import RULES
 from tests.console.steps import submit_password
-from tests.system.problems import CASES
-from tests.system.problems import start as start
+from tests.system.support.problems import CASES
+from tests.system.support.problems import start as start
 
 pytestmark = pytest.mark.ci
 

@@ -5,8 +5,8 @@ from playwright.sync_api import expect
 
 from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import boot_as, button, check_layout, sign_in, submit
-from tests.system.cloud import fleet, gpu, host
-from tests.system.volumes import Volume
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.volumes import Volume
 
 pytestmark = pytest.mark.ci
 

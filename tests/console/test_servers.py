@@ -17,8 +17,8 @@ from tests.console.steps import (
     submit,
     visit,
 )
-from tests.system.cloud import fleet, host, running
-from tests.system.drives import RESUME_FAILS
+from tests.system.support.cloud import fleet, host, running
+from tests.system.support.drives import RESUME_FAILS
 
 
 def test_a_server_is_launched_followed_live_stopped_started_and_deleted(page, cloud):

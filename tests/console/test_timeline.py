@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from jetbridge.db.clock import utcnow
 from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import boot_as, button, check_layout, lane, link, row, sign_in, timeline
-from tests.system.cloud import fleet, gpu, host
+from tests.system.support.cloud import fleet, gpu, host
 
 pytestmark = pytest.mark.ci
 

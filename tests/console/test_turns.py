@@ -23,7 +23,7 @@ from tests.console.steps import (
     submit,
     timeline,
 )
-from tests.system.cloud import fleet, gpu, host
+from tests.system.support.cloud import fleet, gpu, host
 
 pytestmark = pytest.mark.ci
 

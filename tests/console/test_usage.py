@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from jetbridge.cli.main import run
 from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import boot_as, button, check_layout, sign_in, visit
-from tests.system.cloud import fleet, gpu, host
+from tests.system.support.cloud import fleet, gpu, host
 
 pytestmark = pytest.mark.ci
 

@@ -19,7 +19,7 @@ from tests.console.steps import (
     visit,
     wait_until_loaded,
 )
-from tests.system.turns import ONE_MACHINE
+from tests.system.support.turns import ONE_MACHINE
 
 USERS = {"admin": "admin:admin", "dan": "speech:member", **dict.fromkeys(("ann", "amy", "carol"), "vision:member")}
 OF_VISION = re.compile(r"\b(ann|amy|carol|vision|train|sweep|tune)\b")

@@ -5,9 +5,9 @@ import httpx
 from jetbridge.config.settings import Settings
 from jetbridge.service.allinone import AllInOne
 from jetbridge.steps.observer import Moment
-from tests.system.child import KillableCloud
-from tests.system.cloud import Cloud
-from tests.system.moves import Guest
+from tests.system.support.child import KillableCloud
+from tests.system.support.cloud import Cloud
+from tests.system.support.moves import Guest
 
 
 class RealCloud(Cloud):

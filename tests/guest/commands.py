@@ -7,7 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from lab.cache import PROJECT
-from tests.system.transcript import check_command, commands_of
+from tests.system.support.transcript import check_command, commands_of
 
 JETBRIDGE = Path(sys.executable).with_name("jetbridge")
 

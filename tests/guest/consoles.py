@@ -1,6 +1,6 @@
 """Reads a real guest's serial console, and types into it."""
 
-from tests.system.moves import post
+from tests.system.support.moves import post
 
 
 def console(guest):

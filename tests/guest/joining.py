@@ -10,7 +10,7 @@ from lab.cache import PROJECT, run
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from tests.guest.installed import Machine, until
 from tests.stock.server import CONFIG
-from tests.system.transcript import commands_of, matches
+from tests.system.support.transcript import commands_of, matches
 
 GUIDE = PROJECT / "docs/how-to/add-a-host.md"
 STATE = "/var/lib/jetbridge"

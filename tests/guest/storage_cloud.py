@@ -10,8 +10,8 @@ from jetbridge.service.allinone import AllInOne
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from tests.guest.consoles import wait_for_output
 from tests.guest.two_hosts import upload
-from tests.system.cloud import Cloud
-from tests.system.moves import Guest
+from tests.system.support.cloud import Cloud
+from tests.system.support.moves import Guest
 
 
 @pytest.fixture(scope="module")

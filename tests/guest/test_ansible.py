@@ -10,8 +10,8 @@ import pytest
 import yaml
 
 from lab.cache import built, run
-from tests.system.block_storage import BlockStorage
-from tests.system.cloud import fleet, gpu, host, running
+from tests.system.support.block_storage import BlockStorage
+from tests.system.support.cloud import fleet, gpu, host, running
 
 ANSIBLE = ("ansible==11.1.0", "openstacksdk==4.2.0")
 """Ansible, and an SDK that its OpenStack modules work with."""

@@ -21,7 +21,7 @@ from tests.guest.driver_guest import (
     add_ubuntus_driver,
     add_vendors_driver,
 )
-from tests.system.released_agents import unpack
+from tests.system.support.released_agents import unpack
 
 pytestmark = [pytest.mark.long_only, pytest.mark.timeout(1800)]
 

@@ -19,9 +19,9 @@ from tests.guest.consoles import wait_for_output
 from tests.guest.hardware import REPORT, labelled_iso
 from tests.guest.storage_cloud import boot, cloud, image  # noqa: F401
 from tests.guest.two_hosts import upload
-from tests.system.drives import WINDOWS, audit, cd_mapping, delete_image, eject, grow, insert
-from tests.system.moves import Guest, remove
-from tests.system.volumes import Volume, new
+from tests.system.support.drives import WINDOWS, audit, cd_mapping, delete_image, eject, grow, insert
+from tests.system.support.moves import Guest, remove
+from tests.system.support.volumes import Volume, new
 from tests.unit.extra_specs.samples import guest_of
 from tests.unit.virt.guests import FILES, FOLDER
 

@@ -10,8 +10,8 @@ from lab.private_host import private_host
 from tests.guest.clouds import RealCloud
 from tests.guest.commands import JETBRIDGE, jetbridge
 from tests.guest.two_hosts import upload
-from tests.system.moves import Guest
-from tests.system.volumes import Volume
+from tests.system.support.moves import Guest
+from tests.system.support.volumes import Volume
 from tests.unit.archives import export_bytes
 
 SIZE = {"ram": 128, "disk": 1, "OS-FLV-EXT-DATA:ephemeral": 1}

@@ -9,10 +9,10 @@ import pytest
 
 from lab.bar_probe import usable_bars
 from lab.firmware import guest_firmware
-from tests.system.cloud import running
-from tests.system.firmware import add_image
-from tests.system.large_gpus import CARDS, cards, create, fault, large_gpus, machine, wants
-from tests.system.moves import delete_all
+from tests.system.support.cloud import running
+from tests.system.support.firmware import add_image
+from tests.system.support.large_gpus import CARDS, cards, create, fault, large_gpus, machine, wants
+from tests.system.support.moves import delete_all
 
 pytestmark = pytest.mark.timeout(1200)
 

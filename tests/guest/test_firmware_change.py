@@ -13,7 +13,7 @@ from jetbridge.cli.main import run
 from lab.grub_disk import grub_disk
 from lab.small_linux import READY
 from tests.guest.two_hosts import cloud, hosts  # noqa: F401
-from tests.system.moves import Guest, post
+from tests.system.support.moves import Guest, post
 
 RELEASE = "2b609669"
 # Each boot appends its firmware to a file on the root partition, and prints the file.
@@ -30,8 +30,8 @@ from pathlib import Path
 import httpx
 from jetbridge.config.settings import Settings
 from jetbridge.service.allinone import AllInOne
-from tests.system.cloud import Cloud
-from tests.system.moves import Guest, post
+from tests.system.support.cloud import Cloud
+from tests.system.support.moves import Guest, post
 
 folder, uri, disk, script = sys.argv[1:]
 cloud = Cloud(Path(folder))

@@ -24,9 +24,9 @@ from tests.connections import connected
 from tests.guest.hardware import NV_DEFINE, NV_READ, NV_WRITE, TPM_FUNCTION
 from tests.guest.two_hosts import upload
 from tests.servers.ports import free_port
-from tests.system.cloud import Cloud
-from tests.system.guest_state import audit_text
-from tests.system.moves import Guest, post
+from tests.system.support.cloud import Cloud
+from tests.system.support.guest_state import audit_text
+from tests.system.support.moves import Guest, post
 
 # Each boot prints what the previous one stored, and stores its own ID.
 # efivarfs makes unknown variables immutable, except under the GUID of Linux's crash records.

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.guest.clouds import RealCloud
-from tests.system.lost_data import copy_databases
+from tests.system.support.lost_data import copy_databases
 
 FIRST, SECOND = "instance-00000001", "instance-00000002"
 

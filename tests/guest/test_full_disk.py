@@ -13,7 +13,7 @@ from lab.private_host import private_host
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from tests.guest.clouds import RealCloud
 from tests.guest.two_hosts import upload
-from tests.system.moves import Guest, post
+from tests.system.support.moves import Guest, post
 
 MIB = 1024**2
 FREE_MB, WRITTEN_MB = 64, 96

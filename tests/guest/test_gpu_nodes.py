@@ -13,11 +13,11 @@ from jetbridge.virt.guest.vacate import vacated
 from lab.bar_probe import probe
 from lab.firmware import guest_firmware
 from tests.guest.hardware import machine_and_addresses
-from tests.system.cloud import running
-from tests.system.firmware import add_image
-from tests.system.gpu_layouts import PEERS, cliques, machine, seen_nodes
-from tests.system.large_gpus import SEABIOS, large_gpus
-from tests.system.moves import Guest
+from tests.system.support.cloud import running
+from tests.system.support.firmware import add_image
+from tests.system.support.gpu_layouts import PEERS, cliques, machine, seen_nodes
+from tests.system.support.large_gpus import SEABIOS, large_gpus
+from tests.system.support.moves import Guest
 from tests.unit.virt.guests import FILES, FLAVOR, HOST, NICS, SERVER
 
 pytestmark = pytest.mark.timeout(1200)

@@ -12,7 +12,7 @@ import pytest
 from lab.private_host import private_host
 from tests.guest.clouds import KillableRealCloud, has_libvirt_job
 from tests.kill.results import check_results
-from tests.system.moves import post
+from tests.system.support.moves import post
 
 
 @pytest.fixture(scope="module")

@@ -8,7 +8,7 @@ import pytest
 from jetbridge.model.jobs import job_report
 from jetbridge.virt.in_guest.recipe_script import GuestJob, recipe_script
 from tests.guest.job_guest import UNTIL_RESULT, PlainGuest
-from tests.system.released_agents import PREVIOUS_RELEASE, unpack
+from tests.system.support.released_agents import PREVIOUS_RELEASE, unpack
 from tests.unit.virt.job_guest import JobGuest
 
 pytestmark = pytest.mark.timeout(900)

@@ -11,8 +11,8 @@ from tests.guest.two_hosts import (
     hosts,  # noqa: F401
     upload,
 )
-from tests.system.moves import Guest, post
-from tests.system.volumes import Volume
+from tests.system.support.moves import Guest, post
+from tests.system.support.volumes import Volume
 
 # ruff: noqa: F811 - the fixtures are imported
 

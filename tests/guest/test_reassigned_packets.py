@@ -9,10 +9,10 @@ from jetbridge.db import routed
 from jetbridge.model.networks.guest_names import SEARCH_DOMAIN
 from lab.routed_hosts import NETWORK, Guest
 from tests.guest.named_guests import named_site, own_files, resolved
-from tests.system.cloud import fleet, gpu, host, running
-from tests.system.people import People
-from tests.system.routed import enforced, state, sync
-from tests.system.teams import with_users
+from tests.system.support.cloud import fleet, gpu, host, running
+from tests.system.support.people import People
+from tests.system.support.routed import enforced, state, sync
+from tests.system.support.teams import with_users
 
 REFUSED_AFTER_SECONDS = 2
 

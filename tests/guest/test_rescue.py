@@ -14,8 +14,8 @@ from jetbridge.service.allinone import AllInOne
 from lab.small_linux import COMMAND_LINE, READY, small_linux
 from tests.guest.consoles import PROMPT, REPAIR, console, type_in
 from tests.guest.two_hosts import upload
-from tests.system.cloud import Cloud
-from tests.system.moves import Guest, check_audit
+from tests.system.support.cloud import Cloud
+from tests.system.support.moves import Guest, check_audit
 
 pytestmark = pytest.mark.timeout(900)
 

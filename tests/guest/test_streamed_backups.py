@@ -16,9 +16,9 @@ from lab.private_host import private_host
 from lab.small_linux import COMMAND_LINE, small_linux
 from tests.guest.clouds import KillableRealCloud, has_libvirt_job
 from tests.guest.two_hosts import upload
-from tests.system.moves import Guest
-from tests.system.transfers import J, condition_of, leftovers, restore_as_new
-from tests.system.volumes import Volume
+from tests.system.support.moves import Guest
+from tests.system.support.transfers import J, condition_of, leftovers, restore_as_new
+from tests.system.support.volumes import Volume
 
 DATA_MB = 96
 WRITER = f"""until [ -e /dev/sda ]; do sleep 1; done; yes | head -c 1048576 >/block; n=0

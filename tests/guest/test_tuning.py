@@ -16,9 +16,9 @@ from tests.guest.clouds import RealCloud
 from tests.guest.commands import JETBRIDGE, jetbridge
 from tests.guest.hardware import machine_and_addresses
 from tests.guest.two_hosts import upload
-from tests.system.guest_state import audit_text
-from tests.system.moves import Guest, flavor
-from tests.system.volumes import Volume
+from tests.system.support.guest_state import audit_text
+from tests.system.support.moves import Guest, flavor
+from tests.system.support.volumes import Volume
 from tests.unit.virt.guests import DESKTOP, FLAVOR, SERVER, device, request, translate
 
 pytestmark = pytest.mark.timeout(900)

@@ -11,8 +11,8 @@ from jetbridge.model.space import GIB
 from jetbridge.service.allinone import AllInOne
 from lab.small_linux import COMMAND_LINE, small_linux
 from tests.guest.two_hosts import upload
-from tests.system.block_storage import BlockStorage
-from tests.system.cloud import Cloud
+from tests.system.support.block_storage import BlockStorage
+from tests.system.support.cloud import Cloud
 
 pytestmark = pytest.mark.timeout(900)
 

@@ -16,8 +16,8 @@ from tests.guest.storage_cloud import (
     cloud,  # noqa: F401
     image,  # noqa: F401
 )
-from tests.system.moves import check_audit, remove
-from tests.system.volumes import Volume, new
+from tests.system.support.moves import check_audit, remove
+from tests.system.support.volumes import Volume, new
 from tests.unit.virt.guests import SERVER, translate
 
 # ruff: noqa: F811 - the fixtures are imported

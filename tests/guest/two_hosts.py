@@ -11,8 +11,8 @@ from jetbridge.service.allinone import AllInOne
 from lab.private_host import private_host
 from tests.connections import connected
 from tests.servers.ports import free_port
-from tests.system.cloud import Cloud
-from tests.system.moves import post
+from tests.system.support.cloud import Cloud
+from tests.system.support.moves import post
 
 
 @pytest.fixture

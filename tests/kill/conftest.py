@@ -10,7 +10,7 @@ import pytest
 
 from jetbridge.client import lost_replies, polling
 from tests.kill.joined import Fault, KillableJoinedCloud
-from tests.system.child import KillableCloud
+from tests.system.support.child import KillableCloud
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

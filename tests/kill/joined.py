@@ -23,9 +23,9 @@ from jetbridge.service.statedir import make_state_dir
 from jetbridge.steps.observer import Moment, no_observer
 from jetbridge.virt.connection import LinkLost
 from tests.servers.ports import free_port
-from tests.system.child import FORKS, Death, KillableCloud
-from tests.system.cloud import DEADLINE, TLS
-from tests.system.moves import post
+from tests.system.support.child import FORKS, Death, KillableCloud
+from tests.system.support.cloud import DEADLINE, TLS
+from tests.system.support.moves import post
 
 
 class Fault(enum.StrEnum):

@@ -3,7 +3,7 @@
 import pytest
 
 from jetbridge.model.workflow import COPY_VOLUMES, FETCH_VOLUMES, RECALL_VOLUMES, RETURN_VOLUMES
-from tests.system.moves import EVERYTHING, every_kind, flavor, force_down, prepare
+from tests.system.support.moves import EVERYTHING, every_kind, flavor, force_down, prepare
 
 
 @pytest.fixture

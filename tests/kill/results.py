@@ -2,7 +2,7 @@
 
 import json
 
-from tests.system.volumes import GPU
+from tests.system.support.volumes import GPU
 
 
 def check_results(cloud):

@@ -9,8 +9,8 @@ from typing import Any
 
 from jetbridge.cli.main import main
 from jetbridge.service.process import Process
-from tests.system import points
-from tests.system.child import SENT, sent_name
+from tests.system.support import points
+from tests.system.support.child import SENT, sent_name
 
 
 def arm(step: str, moment: str, skip: str) -> None:

@@ -8,10 +8,10 @@ import httpx
 
 from jetbridge.config.settings import Settings
 from tests.servers.rabbitmq import RabbitNode
-from tests.system.child import KillPoint
-from tests.system.cloud import DEADLINE
-from tests.system.invariants import Journals, check_always, check_at_rest
-from tests.system.separate import SeparateCloud
+from tests.system.support.child import KillPoint
+from tests.system.support.cloud import DEADLINE
+from tests.system.support.invariants import Journals, check_always, check_at_rest
+from tests.system.support.separate import SeparateCloud
 
 SHORT_INTERVALS = Settings(service_down_time=6, report_interval=1, update_resources_interval=2)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from jetbridge.steps.observer import Moment
-from tests.system.child import KillPoint
+from tests.system.support.child import KillPoint
 
 PARTS = {
     "build": ("claim", "folder", "root-disk", "config-drive", "define", "start", "activate"),

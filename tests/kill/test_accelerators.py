@@ -10,9 +10,9 @@ import pytest
 from jetbridge.model.networks.network import network_id
 from jetbridge.steps.observer import Moment
 from tests.kill.steps import PART_MOMENTS
-from tests.system.accelerators import HOSTS, Accelerators
-from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
-from tests.system.invariants import check_at_rest
+from tests.system.support.accelerators import HOSTS, Accelerators
+from tests.system.support.child import SENT, KillableCloud, KillPoint, killed_at
+from tests.system.support.invariants import check_at_rest
 
 STEPS = [KillPoint(step, moment) for step in ("create-arqs", "bind-arqs") for moment in PART_MOMENTS]
 CALLS = [KillPoint(f"{method} /accelerator_requests", SENT) for method in ("POST", "PATCH", "GET", "DELETE")]

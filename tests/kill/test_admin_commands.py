@@ -7,11 +7,11 @@ import pytest
 from jetbridge.api.compute.keypairs import generate
 from jetbridge.cli.main import run
 from jetbridge.model.user import stable_id
-from tests.system.child import KillableCloud, KillPoint
-from tests.system.cloud import fleet, gpu, host
-from tests.system.nova_source import NovaSource
-from tests.system.points import BEFORE_COMMIT, COMMITTED
-from tests.system.teams import VISION, Teams, host_of, with_users
+from tests.system.support.child import KillableCloud, KillPoint
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.nova_source import NovaSource
+from tests.system.support.points import BEFORE_COMMIT, COMMITTED
+from tests.system.support.teams import VISION, Teams, host_of, with_users
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
 IMPORTED_OBJECTS = 5

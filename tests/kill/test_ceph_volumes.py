@@ -9,13 +9,13 @@ from jetbridge.steps.observer import Moment
 from jetbridge.virt.guest.volumes import volumes_of
 from tests.connections import connected
 from tests.kill.restarts import killed_at_each
-from tests.system.child import KillPoint
-from tests.system.cinder import attach
-from tests.system.cinder import cinder as cinder
-from tests.system.cloud import fleet, gpu, host
-from tests.system.invariants import check_always
-from tests.system.moves import Guest, check_agreement, delete_all
-from tests.system.volumes import GPU
+from tests.system.support.child import KillPoint
+from tests.system.support.cinder import attach
+from tests.system.support.cinder import cinder as cinder
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.invariants import check_always
+from tests.system.support.moves import Guest, check_agreement, delete_all
+from tests.system.support.volumes import GPU
 
 
 @pytest.mark.parametrize("released", [False, True])

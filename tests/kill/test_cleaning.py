@@ -1,7 +1,7 @@
 """SIGKILL while a device is cleaned. The device is withheld until a cleaner finishes. Cleaners never overlap."""
 
-from tests.system.cloud import fleet, gpu, host
-from tests.system.moves import KINDS, Guest, check_agreement
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.moves import KINDS, Guest, check_agreement
 
 SCRIPT = """#!/bin/sh
 exec 9> {0}/lock

@@ -7,11 +7,11 @@ import pytest
 
 from jetbridge.steps.observer import Moment
 from tests.kill.restarts import killed_at_each
-from tests.system.child import KillPoint
-from tests.system.cloud import fleet, gpu, host
-from tests.system.invariants import check_always
-from tests.system.jobs import Jobs, print_result, runs
-from tests.system.moves import KINDS, Guest, check_agreement
+from tests.system.support.child import KillPoint
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.invariants import check_always
+from tests.system.support.jobs import Jobs, print_result, runs
+from tests.system.support.moves import KINDS, Guest, check_agreement
 
 DRAIN = "/jetbridge/v1/hosts/h1/drain"
 POINTS = {

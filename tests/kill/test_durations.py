@@ -6,11 +6,11 @@ import httpx
 import pytest
 
 from jetbridge.steps.observer import Moment
-from tests.system.child import SENT, KillPoint
-from tests.system.cloud import fleet, gpu, host
-from tests.system.invariants import Journals, check_always
-from tests.system.moves import check_agreement
-from tests.system.queues import gpus
+from tests.system.support.child import SENT, KillPoint
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.invariants import Journals, check_always
+from tests.system.support.moves import check_agreement
+from tests.system.support.queues import gpus
 
 POINTS = {
     "asked": ("start", KillPoint("select_move", SENT)),

@@ -20,11 +20,11 @@ from jetbridge.model.workflow import (
     changes,
 )
 from tests.kill.steps import PART_MOMENTS, PARTS, kill_point_id, kill_points
-from tests.system import points
-from tests.system.allocations import check_allocations
-from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
-from tests.system.cloud import fleet, gpu, host
-from tests.system.invariants import Journals, check_always, check_at_rest
+from tests.system.support import points
+from tests.system.support.allocations import check_allocations
+from tests.system.support.child import SENT, KillableCloud, KillPoint, killed_at
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.invariants import Journals, check_always, check_at_rest
 
 FLEET = fleet(host("h1", [gpu(1), gpu(2)]))
 GPU = {"pci_passthrough:alias": "GPU:1"}

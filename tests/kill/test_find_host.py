@@ -9,12 +9,12 @@ from jetbridge.model.workflow.common import END_ATTEMPT, FIND_HOST
 from jetbridge.model.workflow.released import CLAIM_DISK_SPACE, DEFINE_GUEST, MOVE_RELEASED
 from jetbridge.steps.observer import Moment
 from tests.kill.restarts import killed_at_each
-from tests.system import drives
-from tests.system.child import KillPoint
-from tests.system.cloud import fleet, gpu, host
-from tests.system.invariants import check_always
-from tests.system.moves import Guest, check_agreement, delete_all
-from tests.system.queues import RELEASE, gpus
+from tests.system.support import drives
+from tests.system.support.child import KillPoint
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.invariants import check_always
+from tests.system.support.moves import Guest, check_agreement, delete_all
+from tests.system.support.queues import RELEASE, gpus
 
 MOVE = [FIND_HOST, "schedule", "begin-move", "transfer-disks", "switch", "allocate-disks", DEFINE_GUEST]
 END = ["release", "clean", "finish-start", END_ATTEMPT]

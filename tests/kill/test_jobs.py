@@ -6,14 +6,14 @@ from jetbridge.client.job_folder import pack
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.guest import PANIC
 from tests.kill.restarts import killed_at_each
-from tests.system.child import SENT, KillPoint
-from tests.system.cloud import fleet, gpu, host
-from tests.system.invariants import check_always
-from tests.system.jobs import Jobs, folder_on_drive, print_result, runs, stored_folders
-from tests.system.moves import Guest, check_agreement
-from tests.system.points import BEFORE_COMMIT, COMMITTED
-from tests.system.queues import gpus
-from tests.system.recipes import script_of
+from tests.system.support.child import SENT, KillPoint
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.invariants import check_always
+from tests.system.support.jobs import Jobs, folder_on_drive, print_result, runs, stored_folders
+from tests.system.support.moves import Guest, check_agreement
+from tests.system.support.points import BEFORE_COMMIT, COMMITTED
+from tests.system.support.queues import gpus
+from tests.system.support.recipes import script_of
 
 RELEASE = [KillPoint("stop-guest", Moment.RECORDED), KillPoint("give-back", Moment.CHANGED)]
 DELIVERED = KillPoint("create_config_drive", SENT)

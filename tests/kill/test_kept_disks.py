@@ -7,9 +7,9 @@ import pytest
 
 from jetbridge.compute.kept_disks import ERASE
 from jetbridge.steps.observer import Moment
-from tests.system.child import KillPoint
-from tests.system.moves import Guest, check_agreement, remove
-from tests.system.volumes import GPU, hosts
+from tests.system.support.child import KillPoint
+from tests.system.support.moves import Guest, check_agreement, remove
+from tests.system.support.volumes import GPU, hosts
 
 
 def expire(cloud, guest):

@@ -14,11 +14,11 @@ from jetbridge.steps.runner import Runner
 from jetbridge.virt.connection import LinkLost
 from tests.kill.joined import Fault, KillableJoinedCloud, cut, reconnect_at_once
 from tests.kill.moves import action_body
-from tests.system.child import SENT, KillPoint
-from tests.system.invariants import Journals
-from tests.system.joined import JoinedCloud
-from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, prepare
-from tests.system.volumes import Volume, check_attachments
+from tests.system.support.child import SENT, KillPoint
+from tests.system.support.invariants import Journals
+from tests.system.support.joined import JoinedCloud
+from tests.system.support.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, flavor, prepare
+from tests.system.support.volumes import Volume, check_attachments
 
 # name: the flavor's further extra specs, and the actions with the status after each
 SCENARIOS = {

@@ -9,11 +9,11 @@ from jetbridge.steps.observer import Moment
 from tests.kill.moves import cloud as cloud
 from tests.kill.restarts import killed_at_each
 from tests.kill.results import check_results
-from tests.system.child import KillPoint
-from tests.system.invariants import Journals, check_always
-from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind
-from tests.system.queues import RELEASE, gpus
-from tests.system.volumes import Volume, check_attachments, check_no_copies, volume_files
+from tests.system.support.child import KillPoint
+from tests.system.support.invariants import Journals, check_always
+from tests.system.support.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind
+from tests.system.support.queues import RELEASE, gpus
+from tests.system.support.volumes import Volume, check_attachments, check_no_copies, volume_files
 
 THERE = ["begin-move", "reserve", CONNECT, "hand-over", "await-copy", "transfer-disks", COPY_VOLUMES, "switch"]
 START = ["allocate-disks", "schedule-devices", "claim-devices", "start-guest"]

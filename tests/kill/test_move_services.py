@@ -10,10 +10,10 @@ import pytest
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
 from tests.kill.separate import SHORT_INTERVALS, KillableServices
-from tests.system.child import KillPoint
-from tests.system.cloud import DEADLINE, fleet, gpu, host
-from tests.system.invariants import Journals
-from tests.system.moves import HOSTS, KINDS, Guest, delete_all, force_down
+from tests.system.support.child import KillPoint
+from tests.system.support.cloud import DEADLINE, fleet, gpu, host
+from tests.system.support.invariants import Journals
+from tests.system.support.moves import HOSTS, KINDS, Guest, delete_all, force_down
 
 pytestmark = pytest.mark.xdist_group("services")
 

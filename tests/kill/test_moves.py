@@ -13,10 +13,10 @@ from tests.kill.moves import (
 )
 from tests.kill.restarts import killed_at_each
 from tests.kill.results import check_results
-from tests.system.child import KillPoint
-from tests.system.invariants import Journals, check_always
-from tests.system.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, force_down
-from tests.system.volumes import Volume, check_attachments, check_exclusive
+from tests.system.support.child import KillPoint
+from tests.system.support.invariants import Journals, check_always
+from tests.system.support.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, force_down
+from tests.system.support.volumes import Volume, check_attachments, check_exclusive
 
 # ruff: noqa: F811 - the fixtures are imported
 

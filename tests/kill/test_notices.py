@@ -7,12 +7,12 @@ import pytest
 
 from jetbridge.steps.observer import Moment
 from tests.servers.mail import MailServer
-from tests.system import clock
-from tests.system.child import KillableCloud, KillPoint
-from tests.system.cloud import fleet, gpu, host
-from tests.system.queues import RELEASE, gpus
-from tests.system.sending import Sending, stop_polling
-from tests.system.teams import host_of, with_users
+from tests.system.support import clock
+from tests.system.support.child import KillableCloud, KillPoint
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.queues import RELEASE, gpus
+from tests.system.support.sending import Sending, stop_polling
+from tests.system.support.teams import host_of, with_users
 
 REQUESTS = {
     "give-back": ("stopped", "ali", "POST", "/servers/{server}/action", {"os-stop": None}),

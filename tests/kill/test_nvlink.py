@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.system.child import SENT, KillPoint, killed_at
 from tests.system.hardware.cards import Board
 from tests.system.hardware.conftest import content
-from tests.system.invariants import check_at_rest
+from tests.system.support.child import SENT, KillPoint, killed_at
+from tests.system.support.invariants import check_at_rest
 
 
 @pytest.mark.parametrize("call", ["start_domain", "destroy_domain"])

@@ -7,10 +7,10 @@ import pytest
 from jetbridge.compute.card_exchange import PART
 from jetbridge.steps.observer import Moment
 from tests.kill.restarts import killed_at_each
-from tests.system.bad_cards import ERROR, RELEASES, card, failing, health, spare_cards
-from tests.system.child import KillPoint
-from tests.system.invariants import Journals, check_always
-from tests.system.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, flavor, prepare
+from tests.system.support.bad_cards import ERROR, RELEASES, card, failing, health, spare_cards
+from tests.system.support.child import KillPoint
+from tests.system.support.invariants import Journals, check_always
+from tests.system.support.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, flavor, prepare
 
 POINTS = [KillPoint(PART, Moment.RECORDED), KillPoint(PART, Moment.CHANGED)]
 """After Placement has changed, and after the database has too."""

@@ -12,9 +12,9 @@ from jetbridge.model.networks.network import network_id
 from jetbridge.steps.observer import Moment
 from tests.kill.joined import Outage
 from tests.kill.steps import PART_MOMENTS, kill_point_id, kill_points
-from tests.system.child import SENT, KillableCloud, KillPoint
-from tests.system.cloud import VF_CARD, VF_SPEC, host
-from tests.system.invariants import Journals, check_at_rest
+from tests.system.support.child import SENT, KillableCloud, KillPoint
+from tests.system.support.cloud import VF_CARD, VF_SPEC, host
+from tests.system.support.invariants import Journals, check_at_rest
 
 FLEET = {"hosts": [host("h1", [VF_CARD])], "config": {"pci": {"device_spec": VF_SPEC}}}
 

@@ -11,10 +11,10 @@ import pytest
 from jetbridge.config.settings import Settings
 from jetbridge.db.clock import utcnow
 from tests.servers.ports import free_port
-from tests.system.cloud import DEADLINE, SHARED_POOL, fleet, gpu, host
-from tests.system.invariants import Journals, check_at_rest
-from tests.system.queues import QUEUE, WAIT, gpus
-from tests.system.separate import SeparateCloud
+from tests.system.support.cloud import DEADLINE, SHARED_POOL, fleet, gpu, host
+from tests.system.support.invariants import Journals, check_at_rest
+from tests.system.support.queues import QUEUE, WAIT, gpus
+from tests.system.support.separate import SeparateCloud
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]
 

@@ -5,12 +5,12 @@ import json
 import pytest
 
 from jetbridge.steps.observer import Moment
-from tests.system import routed
-from tests.system.child import KillableCloud, KillPoint
-from tests.system.moves import Guest, check_agreement
-from tests.system.people import People
-from tests.system.points import BEFORE_COMMIT, COMMITTED
-from tests.system.teams import VISION, with_users
+from tests.system.support import routed
+from tests.system.support.child import KillableCloud, KillPoint
+from tests.system.support.moves import Guest, check_agreement
+from tests.system.support.people import People
+from tests.system.support.points import BEFORE_COMMIT, COMMITTED
+from tests.system.support.teams import VISION, with_users
 
 MOVE = "api.jetbridge.reassignment.routes.carry_out"
 POINTS = [

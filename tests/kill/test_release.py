@@ -8,9 +8,9 @@ from jetbridge.model.workflow import CLAIM_AND_START, FETCH_VOLUMES, RENEW, STOP
 from jetbridge.steps.observer import Moment
 from tests.kill.moves import cloud as cloud
 from tests.kill.restarts import killed_at_each
-from tests.system.child import KillPoint
-from tests.system.invariants import Journals, check_always
-from tests.system.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, every_kind
+from tests.system.support.child import KillPoint
+from tests.system.support.invariants import Journals, check_always
+from tests.system.support.moves import EVERYTHING, KINDS, Guest, check_agreement, delete_all, every_kind
 
 # name: action, killed steps, final status and number of devices
 CASES = {

@@ -8,10 +8,10 @@ from jetbridge.steps.observer import Moment
 from tests.kill.moves import VOLUME_STEPS
 from tests.kill.restarts import killed_at_each
 from tests.kill.results import RELEASES, assert_rescued_and_back
-from tests.system.child import KillPoint
-from tests.system.invariants import check_always
-from tests.system.moves import Guest, check_agreement, delete_all
-from tests.system.volumes import GPU, hosts
+from tests.system.support.child import KillPoint
+from tests.system.support.invariants import check_always
+from tests.system.support.moves import Guest, check_agreement, delete_all
+from tests.system.support.volumes import GPU, hosts
 
 RESCUE_STEPS = ("prepare-rescue", "start-rescue", "plug-disks")
 STEPS = {

@@ -6,17 +6,17 @@ from jetbridge.cli.shared.failures import UNREACHABLE
 from jetbridge.steps.observer import Moment
 from tests.kill.restarts import killed_at_each
 from tests.kill.transfers import check_clean
-from tests.system import drives, points
-from tests.system.backups import HOSTS, Nightly
-from tests.system.child import KillableCloud, KillPoint
-from tests.system.cloud import fleet, gpu, host
-from tests.system.firmware import add_image
-from tests.system.guest_state import TPM, tpm_file
-from tests.system.invariants import check_always, tables_of
-from tests.system.moves import Guest, check_audit
-from tests.system.teams import Teams, with_users
-from tests.system.transfers import J, archive_of, lose_files, restore_as_new
-from tests.system.volumes import GPU, Volume, boot, check_attachments, new
+from tests.system.support import drives, points
+from tests.system.support.backups import HOSTS, Nightly
+from tests.system.support.child import KillableCloud, KillPoint
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.firmware import add_image
+from tests.system.support.guest_state import TPM, tpm_file
+from tests.system.support.invariants import check_always, tables_of
+from tests.system.support.moves import Guest, check_audit
+from tests.system.support.teams import Teams, with_users
+from tests.system.support.transfers import J, archive_of, lose_files, restore_as_new
+from tests.system.support.volumes import GPU, Volume, boot, check_attachments, new
 
 RECOVERY = ("reserve", "take-disk", "switch", "spawn", "finish")
 each_moment = pytest.mark.parametrize("moment", [Moment.RECORDED, Moment.CHANGED])

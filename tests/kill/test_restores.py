@@ -7,13 +7,13 @@ from jetbridge.model.workflow import SETTLE
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
 from tests.kill.restarts import killed_at_each
-from tests.system.child import KillableCloud, KillPoint
-from tests.system.cloud import fleet, gpu, host
-from tests.system.invariants import check_always
-from tests.system.moves import Guest, check_agreement, force_down, post
-from tests.system.queues import RELEASE
-from tests.system.restores import back_up, hosts, migrate, refusal, restore
-from tests.system.volumes import GPU, Volume, check_attachments
+from tests.system.support.child import KillableCloud, KillPoint
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.invariants import check_always
+from tests.system.support.moves import Guest, check_agreement, force_down, post
+from tests.system.support.queues import RELEASE
+from tests.system.support.restores import back_up, hosts, migrate, refusal, restore
+from tests.system.support.volumes import GPU, Volume, check_attachments
 
 ONLY_VGPU = gpu(1, product_id="1db6", driver="nvidia", mdev_types={"nvidia-222": {"available": 1}})
 

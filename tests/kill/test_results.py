@@ -14,13 +14,13 @@ from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.kill.joined import Fault, KillableJoinedCloud
 from tests.kill.results import RELEASES, assert_rescued_and_back, check_results
-from tests.system import drives
-from tests.system.block_storage import BlockStorage
-from tests.system.child import CleanStop, KillableCloud, KillPoint
-from tests.system.firmware import add_image, boot, change_firmware, firmware
-from tests.system.guest_state import TPM, tpm_file
-from tests.system.moves import Guest, check_agreement, flavor, force_down, post, remove, snapshot_of
-from tests.system.volumes import GPU, Volume, check_attachments, check_no_copies, hosts
+from tests.system.support import drives
+from tests.system.support.block_storage import BlockStorage
+from tests.system.support.child import CleanStop, KillableCloud, KillPoint
+from tests.system.support.firmware import add_image, boot, change_firmware, firmware
+from tests.system.support.guest_state import TPM, tpm_file
+from tests.system.support.moves import Guest, check_agreement, flavor, force_down, post, remove, snapshot_of
+from tests.system.support.volumes import GPU, Volume, check_attachments, check_no_copies, hosts
 
 KILLED, STOPPED, CONTROLLER_STOPPED = "killed", "stopped", "controller_stopped"
 CASES = {}

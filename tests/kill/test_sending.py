@@ -7,10 +7,10 @@ import pytest
 
 from jetbridge.steps.observer import Moment
 from tests.servers.mail import MailServer
-from tests.system.child import KillableCloud, KillPoint
-from tests.system.cloud import fleet, gpu, host
-from tests.system.sending import SHORT_TURN, Sending, stop_polling
-from tests.system.teams import with_users
+from tests.system.support.child import KillableCloud, KillPoint
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.sending import SHORT_TURN, Sending, stop_polling
+from tests.system.support.teams import with_users
 
 
 @pytest.fixture

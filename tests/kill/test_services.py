@@ -17,11 +17,11 @@ from tests.conftest import DatabaseServers
 from tests.kill.separate import SHORT_INTERVALS, KillableServices
 from tests.kill.steps import kill_point_id, kill_points
 from tests.servers.rabbitmq import RabbitNode
-from tests.system import points
-from tests.system.allocations import check_allocations
-from tests.system.child import SENT, KillPoint
-from tests.system.cloud import DEADLINE
-from tests.system.invariants import Journals, check_always
+from tests.system.support import points
+from tests.system.support.allocations import check_allocations
+from tests.system.support.child import SENT, KillPoint
+from tests.system.support.cloud import DEADLINE
+from tests.system.support.invariants import Journals, check_always
 
 pytestmark = pytest.mark.xdist_group("services")
 

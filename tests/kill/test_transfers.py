@@ -7,9 +7,9 @@ import pytest
 
 from jetbridge.steps.observer import Moment
 from tests.kill.transfers import check_clean
-from tests.system.child import KillPoint
-from tests.system.moves import Guest
-from tests.system.transfers import (
+from tests.system.support.child import KillPoint
+from tests.system.support.moves import Guest
+from tests.system.support.transfers import (
     J,
     archive_of,
     leftovers,
@@ -18,7 +18,7 @@ from tests.system.transfers import (
     restore_as_new,
     restore_in_place,
 )
-from tests.system.volumes import GPU, Volume, hosts
+from tests.system.support.volumes import GPU, Volume, hosts
 
 LARGE = "x" * (24 << 20)
 

@@ -9,9 +9,9 @@ import pytest
 
 from jetbridge.steps.observer import Moment
 from tests.kill.steps import PART_MOMENTS, kill_point_id
-from tests.system.child import SENT, KillableCloud, KillPoint, killed_at
-from tests.system.cloud import host, simulated
-from tests.system.invariants import check_at_rest
+from tests.system.support.child import SENT, KillableCloud, KillPoint, killed_at
+from tests.system.support.cloud import host, simulated
+from tests.system.support.invariants import check_at_rest
 
 CARD = {"vendor_id": "10de", "product_id": "2235", "driver": "nvidia"}
 HOST = host(

@@ -8,9 +8,9 @@ import pytest
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.virt.simulated.disks import read_data, write_data
 from tests.kill.steps import PART_MOMENTS
-from tests.system.block_storage import BlockStorage
-from tests.system.child import KillPoint
-from tests.system.cloud import fleet, host
+from tests.system.support.block_storage import BlockStorage
+from tests.system.support.child import KillPoint
+from tests.system.support.cloud import fleet, host
 
 CASES = {
     "create": "create-volume-file",

@@ -10,10 +10,10 @@ from jetbridge.virt.simulated.disks import read_data
 from tests.kill.moves import VOLUME_STEPS
 from tests.kill.restarts import killed_at_each
 from tests.kill.results import check_results
-from tests.system.child import SENT, KillPoint
-from tests.system.cloud import fleet, gpu, host
-from tests.system.moves import Guest, check_agreement, delete_all
-from tests.system.volumes import GPU, Volume, check_attachments, check_no_copies, volume_files
+from tests.system.support.child import SENT, KillPoint
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.moves import Guest, check_agreement, delete_all
+from tests.system.support.volumes import GPU, Volume, check_attachments, check_no_copies, volume_files
 
 FETCHED, DEACTIVATED = KillPoint("fetch_volume", SENT), KillPoint("deactivate_volume", SENT)
 CASES = {}

@@ -10,9 +10,18 @@ import pytest
 from jetbridge.model.workflow import VOLUME_CHANGES
 from jetbridge.steps.observer import Moment
 from jetbridge.virt.simulated.disks import read_data
-from tests.system.child import SENT, KillPoint
-from tests.system.moves import Guest, check_agreement, delete_all
-from tests.system.volumes import GPU, Volume, check_attachments, check_exclusive, create, hosts, new, volume_files
+from tests.system.support.child import SENT, KillPoint
+from tests.system.support.moves import Guest, check_agreement, delete_all
+from tests.system.support.volumes import (
+    GPU,
+    Volume,
+    check_attachments,
+    check_exclusive,
+    create,
+    hosts,
+    new,
+    volume_files,
+)
 
 STEPS = {
     "attach-volume": ("connect-volumes", "fetch-volumes", "plug-volume", "unplug-volume", "settle-volumes"),

@@ -1,9 +1,9 @@
 """Checks that an interrupted transfer has left nothing behind."""
 
 from tests.kill.results import check_results
-from tests.system.moves import check_agreement
-from tests.system.transfers import leftovers
-from tests.system.volumes import check_attachments
+from tests.system.support.moves import check_agreement
+from tests.system.support.transfers import leftovers
+from tests.system.support.volumes import check_attachments
 
 
 def check_clean(cloud):

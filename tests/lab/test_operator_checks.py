@@ -9,7 +9,7 @@ from lab.cache import PROJECT
 from lab.hardware import EDU
 from tests.lab.cloud import BIN, Cloud
 from tests.lab.conftest import Scenario
-from tests.system.transcript import Shell, check_command, commands_of
+from tests.system.support.transcript import Shell, check_command, commands_of
 
 PAGE = PROJECT / "docs" / "development/host-transcript.md"
 _EXPORT = re.compile(r"export (\w+)=")

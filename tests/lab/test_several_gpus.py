@@ -11,7 +11,7 @@ from lab.guest import guest_kernel
 from lab.hardware import VGPUS
 from tests.lab.cloud import Guest, wait_for
 from tests.lab.setups import Setup, alias, device_spec
-from tests.system.gpu_layouts import seen_nodes
+from tests.system.support.gpu_layouts import seen_nodes
 
 SETUP = Setup(
     name="several-gpus",

@@ -11,7 +11,7 @@ from functools import partial
 from tests.long.fleet import ADMIN, MEMBERS
 from tests.long.idleness import report
 from tests.long.scene import Scene
-from tests.system.loads import BUSY, state_line
+from tests.system.support.loads import BUSY, state_line
 
 ACTIVITIES: dict[str, Callable[[Scene], None]] = {}
 ACTIVITY_WEIGHTS: dict[str, float] = {}

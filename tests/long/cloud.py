@@ -22,7 +22,7 @@ from jetbridge.virt.simulated.rules import Refused
 from tests.long.fleet import ADMIN, HOSTS, PASSWORD, PROJECTS, Site
 from tests.simulation.cloud import SimulatedCloud
 from tests.simulation.scheduler import scheduler
-from tests.system import clock, foreign
+from tests.system.support import clock, foreign
 
 OVERLAP_CHANCE = 0.15
 """How often the periodic passes start along with an operation. By the clock alone, the two would rarely meet."""

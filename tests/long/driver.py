@@ -65,10 +65,10 @@ from tests.long.scene import Scene
 from tests.long.sentences import Sentences
 from tests.long.situations import SITUATIONS
 from tests.long.volumes import VolumeUser
-from tests.system.invariants import ACTIVE_DOMAIN_STATES, Journals, check_always, check_at_rest
-from tests.system.markers import Markers
-from tests.system.moves import check_audit, delete_all
-from tests.system.volumes import check_attachments, check_exclusive, check_no_copies
+from tests.system.support.invariants import ACTIVE_DOMAIN_STATES, Journals, check_always, check_at_rest
+from tests.system.support.markers import Markers
+from tests.system.support.moves import check_audit, delete_all
+from tests.system.support.volumes import check_attachments, check_exclusive, check_no_copies
 
 REST_SECONDS = 20.0
 MARK_EVERY = 10

@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from tests.system.cloud import T4, T4_ALIAS, gpu
+from tests.system.support.cloud import T4, T4_ALIAS, gpu
 
 ADMIN = "admin"
 PROJECTS = {ADMIN: "admin", "ana": "vision", "ali": "vision", "bo": "speech", "cy": "robots"}

@@ -9,7 +9,7 @@ from functools import partial
 from tests.long.cloud import TeamCloud
 from tests.long.fleet import HOSTS
 from tests.long.properties import Properties
-from tests.system.loads import BUSY, IDLE, STEP_MINUTES, UNTIL_DUE, UNTIL_WARNED
+from tests.system.support.loads import BUSY, IDLE, STEP_MINUTES, UNTIL_DUE, UNTIL_WARNED
 
 _RELEASED = (
     "SELECT instance_uuid FROM instance_actions WHERE user_id = 'idle-limit' AND action = 'release' AND id > :id"

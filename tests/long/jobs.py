@@ -17,7 +17,7 @@ from tests.long.facts import Facts
 from tests.long.fleet import HOSTS
 from tests.long.scene import Scene
 from tests.long.situations import situation
-from tests.system.jobs import job_path, print_result, print_start
+from tests.system.support.jobs import job_path, print_result, print_start
 
 PATIENCE = (0, 4, 4, 61, 61)
 """A host looks every 3 s. It first confirms a move, and retries a failed release after a minute."""

@@ -10,8 +10,8 @@ from tests.long.repository import BACKUPS, Backups
 from tests.long.scene import Scene
 from tests.long.situations import situation
 from tests.long.volumes import VOLUMES
-from tests.system import foreign
-from tests.system.markers import Markers
+from tests.system.support import foreign
+from tests.system.support.markers import Markers
 
 SERVERS = 9
 ACTIONS = ("stop", "stop", "start", "shelve", "pause", "rescue", "migrate", "grow-disk", "change-cd")

@@ -16,9 +16,9 @@ from tests.long.members import UNLISTED, WEIGHTS
 from tests.long.repository import BACKUPS, Backups
 from tests.long.scene import Scene
 from tests.long.situations import situation
-from tests.system import foreign
-from tests.system.markers import Markers
-from tests.system.volumes import volume_files
+from tests.system.support import foreign
+from tests.system.support.markers import Markers
+from tests.system.support.volumes import volume_files
 
 ROUNDS = 3
 ACTIONS = sorted({*WEIGHTS, *UNLISTED})

@@ -22,7 +22,7 @@ from tests.long.jobs import Jobs
 from tests.long.oracle import Request
 from tests.long.properties import Properties
 from tests.long.volumes import VolumeUser
-from tests.system.markers import Markers
+from tests.system.support.markers import Markers
 
 MAX_SERVERS = 18
 

@@ -18,7 +18,7 @@ from tests.long import card_errors, clock_steps, durations, jobs, lost_host, los
 from tests.long.activities import ACTIVITIES, ACTIVITY_WEIGHTS
 from tests.long.fleet import ADMIN, FLAVORS, GENERATED, HARDWARE, HOSTS, MEMBERS, REBUILDS, Site
 from tests.long.situations import SITUATIONS
-from tests.system.child import SENT, KillPoint
+from tests.system.support.child import SENT, KillPoint
 
 MESSAGES = ("select-host", "select_destinations", "claim", "stop", "define_domain", "destroy_domain")
 PHASE = 125

@@ -9,7 +9,7 @@ from tests.long.facts import Server
 from tests.long.notices import NAMES
 from tests.long.scene import Scene
 from tests.long.situations import situation
-from tests.system.jobs import job_path
+from tests.system.support.jobs import job_path
 
 NOTICED_WITHIN = 61
 """The manual's minute."""

@@ -12,7 +12,7 @@ from tests.long.facts import Facts
 from tests.long.fairness import Fairness
 from tests.long.fleet import ADDED_CARD, FLAVORS, MOVED_CARD
 from tests.long.oracle import Oracle
-from tests.system.usage import Usage
+from tests.system.support.usage import Usage
 
 REVIEWS = (11, 11)
 """The seconds that may pass before the queue must have acted. It reviews its plan every ten."""

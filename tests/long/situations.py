@@ -18,9 +18,9 @@ from tests.long.fairness import heaviest_first
 from tests.long.fleet import ADMIN, FLAVORS, HOSTS, PASSWORD
 from tests.long.scene import Scene, Situation
 from tests.long.volumes import VOLUMES
-from tests.system.invariants import check_at_rest
-from tests.system.jobs import job_path, print_result
-from tests.system.moves import Guest
+from tests.system.support.invariants import check_at_rest
+from tests.system.support.jobs import job_path, print_result
+from tests.system.support.moves import Guest
 
 SITUATIONS: dict[str, Situation] = {}
 

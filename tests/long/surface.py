@@ -16,7 +16,7 @@ from hypothesis import HealthCheck, Phase, given, seed, settings
 from schemathesis import GenerationMode
 from schemathesis.schemas import APIOperation
 
-from tests.system.cloud import Cloud, fleet, gpu, host
+from tests.system.support.cloud import Cloud, fleet, gpu, host
 
 VERSIONS = ("compute 2.1", "compute 2.53", "compute 2.79", "compute 2.96", "compute latest")
 GPU_SPECS = {"pci_passthrough:alias": "GPU:1"}

@@ -9,10 +9,10 @@ import pytest
 from jetbridge.config.settings import Settings
 from tests.servers.databases import PgBouncer, Postgres
 from tests.servers.rabbitmq import RabbitCluster
-from tests.system.allocations import check_allocations
-from tests.system.cloud import fleet, gpu, host
-from tests.system.invariants import Journals, check_always, check_at_rest, usage_snapshot
-from tests.system.separate import SeparateCloud
+from tests.system.support.allocations import check_allocations
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.invariants import Journals, check_always, check_at_rest, usage_snapshot
+from tests.system.support.separate import SeparateCloud
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1800)]
 BOOTS, HOSTS = 100, 12

@@ -11,10 +11,10 @@ import pytest
 from tests.conftest import DatabaseServers
 from tests.servers.databases import SERVERS
 from tests.servers.rabbitmq import RabbitNode
-from tests.system.allocations import check_allocations, providers
-from tests.system.cloud import fleet, gpu, host
 from tests.system.conftest import ALL_IN_ONE, SEPARATE, SQLITE, Launch
-from tests.system.invariants import Journals, check_always, check_at_rest, usage_snapshot
+from tests.system.support.allocations import check_allocations, providers
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.invariants import Journals, check_always, check_at_rest, usage_snapshot
 
 BOOTS, HOSTS, DEVICES_PER_HOST = 200, 20, 5
 DEVICES = HOSTS * DEVICES_PER_HOST

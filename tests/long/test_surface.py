@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.long.surface import Surface, hosts
-from tests.system.cloud import running
+from tests.system.support.cloud import running
 
 EXAMPLES = 25
 

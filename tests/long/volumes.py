@@ -7,7 +7,7 @@ from tests.long.cloud import INJECTED, USERS
 from tests.long.facts import Facts
 from tests.long.fleet import ADMIN, MEMBERS
 from tests.long.notices import NAMES
-from tests.system.volumes import new, volume_files
+from tests.system.support.volumes import new, volume_files
 
 VOLUMES = "/volume/v3/volumes"
 SNAPSHOTS = "/volume/v3/snapshots"

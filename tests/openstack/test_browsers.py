@@ -12,7 +12,7 @@ from tests.console.browser import chromium
 from tests.openstack.services import PASSWORD, VENV, listens, wait_for
 from tests.openstack.users import GPU, gpu_fleet, network, settings_for, token, unique, upload
 from tests.servers.ports import free_port
-from tests.system.cloud import Cloud
+from tests.system.support.cloud import Cloud
 
 SETTINGS = """
 from openstack_dashboard.settings import *

@@ -21,8 +21,8 @@ from tests.openstack.ceph import POOL, USER
 from tests.openstack.cinder import SECRET, running_cinder
 from tests.openstack.services import VENV, wait_for
 from tests.openstack.users import GPU, settings_for, token, unique, upload
-from tests.system.cloud import Cloud, fleet, gpu, host
-from tests.system.moves import Guest
+from tests.system.support.cloud import Cloud, fleet, gpu, host
+from tests.system.support.moves import Guest
 
 pytestmark = pytest.mark.skipif(
     not (VENV / "bin/cinder-manage").exists(), reason="This release is tested without Cinder."

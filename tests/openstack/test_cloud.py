@@ -14,7 +14,7 @@ from jetbridge.network.neutron import NeutronPorts
 from tests.connections import connected
 from tests.openstack.services import PASSWORD
 from tests.openstack.users import GPU, declare_switch, gpu_fleet, network, ports_of, settings_for, token, unique, upload
-from tests.system.separate import SeparateCloud
+from tests.system.support.separate import SeparateCloud
 
 HOST = unique("gpu")
 

@@ -11,7 +11,7 @@ from jetbridge.cli.main import run
 from jetbridge.identity.service_users import login_problems
 from tests.connections import connected
 from tests.openstack.users import gpu_fleet, settings_for, unique
-from tests.system.cloud import running
+from tests.system.support.cloud import running
 
 
 @pytest.fixture(scope="module")

@@ -10,7 +10,7 @@ from jetbridge.config.fleet import load_fleet
 from jetbridge.service.allinone import AllInOne
 from tests.openstack.users import GPU, settings_for, token, unique, upload
 from tests.releases import RELEASE
-from tests.system.cloud import T4, Cloud, fleet, gpu, host
+from tests.system.support.cloud import T4, Cloud, fleet, gpu, host
 
 V100 = "0000:15:00.0"
 DEVICES = [

@@ -12,7 +12,7 @@ from lab.private_host import private_host
 from lab.small_linux import COMMAND_LINE, small_linux
 from tests.openstack.services import wait_for
 from tests.openstack.users import declare_switch, network, ports_of, settings_for, token, unique, upload
-from tests.system.cloud import Cloud
+from tests.system.support.cloud import Cloud
 
 HOST = unique("real")
 START_SWITCH = """

@@ -4,7 +4,7 @@ import uuid
 
 from jetbridge.config.settings import Settings
 from tests.connections import connected
-from tests.system.cloud import T4, VF_CARD, VF_SPEC, fleet, gpu, host
+from tests.system.support.cloud import T4, VF_CARD, VF_SPEC, fleet, gpu, host
 
 GPU = {"pci_passthrough:alias": "GPU:1"}
 

@@ -33,9 +33,9 @@ from jetbridge.virt.simulated.machine import SimulatedMachine
 from tests.simulation import http, machine
 from tests.simulation.scheduler import Process, scheduler
 from tests.sql_cache import share_compiled_sql
-from tests.system import clock
-from tests.system.child import SENT, KillPoint, sent_name
-from tests.system.cloud import Cloud
+from tests.system.support import clock
+from tests.system.support.child import SENT, KillPoint, sent_name
+from tests.system.support.cloud import Cloud
 
 T = TypeVar("T")
 

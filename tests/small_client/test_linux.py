@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from scripts.client_wheels import WHEELS
-from tests.system.guides import FOR_A_TEAM, TWO_MODELS, follow_first_guide, prepare
-from tests.system.tutorial_machine import INVITATION, Machine
+from tests.system.support.guides import FOR_A_TEAM, TWO_MODELS, follow_first_guide, prepare
+from tests.system.support.tutorial_machine import INVITATION, Machine
 
 pytestmark = [pytest.mark.long_only, pytest.mark.timeout(1200)]
 

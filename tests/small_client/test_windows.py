@@ -21,8 +21,8 @@ import pytest
 
 from jetbridge.install.plan import CONFIG
 from scripts.client_wheels import WINDOWS_WHEELS
-from tests.system.cloud import fleet, gpu, host
-from tests.system.installation import installed
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.installation import installed
 
 pytestmark = [pytest.mark.long_only, pytest.mark.timeout(1800)]
 

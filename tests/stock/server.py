@@ -12,7 +12,7 @@ from lab.cache import PROJECT, run
 from lab.stock_host import install
 from scripts import deb
 from tests.guest.installed import Machine, build_wheel, until
-from tests.system.transcript import commands_of, matches
+from tests.system.support.transcript import commands_of, matches
 
 CONFIG = "/etc/jetbridge/jetbridge.conf"
 SECONDS = 1800

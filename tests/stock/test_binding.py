@@ -11,7 +11,7 @@ from lab.cache import LAB
 from lab.stock_host import GPU_IDS, RELEASES, reboot
 from tests.stock.server import SECONDS, install_tutorial, tutorial
 from tests.stock.used_machine import CARD, DISPLAY, DRIVER, LIST_INITRAMFS, TWO_CARDS, UsedMachine, set_up_commands
-from tests.system.transcript import matches
+from tests.system.support.transcript import matches
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 

@@ -8,7 +8,7 @@ from jetbridge.image import tiny
 from lab.cache import PROJECT
 from tests.guest.isolation import declare_shares
 from tests.stock.server import CONFIG, SECONDS
-from tests.system.transcript import commands_of, matches
+from tests.system.support.transcript import commands_of, matches
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 

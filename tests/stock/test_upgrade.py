@@ -17,7 +17,7 @@ from lab.stock_host import RELEASES, install
 from scripts.deb import host_packages
 from tests.guest.installed import build_wheel
 from tests.stock.server import CONFIG, SECONDS, build_package
-from tests.system.transcript import commands_of, matches
+from tests.system.support.transcript import commands_of, matches
 
 pytestmark = pytest.mark.timeout(3 * SECONDS)
 

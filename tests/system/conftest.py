@@ -16,10 +16,10 @@ from tests.conftest import DatabaseServers
 from tests.connections import connected
 from tests.declared_results import fail_on_undeclared_results, undeclared_results  # noqa: F401
 from tests.servers.databases import SERVERS
-from tests.system import clock, host_boundary
-from tests.system.cloud import ALL_IN_ONE, DEPLOYMENT, JOINED, SEPARATE, Cloud, running
-from tests.system.deployments import repeated_on
-from tests.system.separate import SeparateCloud
+from tests.system.support import clock, host_boundary
+from tests.system.support.cloud import ALL_IN_ONE, DEPLOYMENT, JOINED, SEPARATE, Cloud, running
+from tests.system.support.deployments import repeated_on
+from tests.system.support.separate import SeparateCloud
 
 Launch = Callable[..., Cloud]
 

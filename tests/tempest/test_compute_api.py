@@ -12,7 +12,7 @@ from jetbridge.api.microversions import MAXIMUM
 from jetbridge.api.network.routes import EXTENSIONS
 from jetbridge.config.settings import Settings
 from tests.openstack.services import PASSWORD, VENV, write_ini
-from tests.system.cloud import fleet, gpu, host, running
+from tests.system.support.cloud import fleet, gpu, host, running
 
 HERE = Path(__file__).parent
 MIN_PASSES = 392

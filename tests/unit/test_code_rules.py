@@ -57,7 +57,7 @@ def test_lowering_neither_adds_nor_raises_an_exception(check, tmp_path):
         ("from .test_moves import upload", 1),
         ('PROGRAM = """\nfrom tests.guest.test_moves import upload\n"""', 1),
         ("from tests.guest import clouds\n\n\ndef test_boot(): ...", 0),
-        ("from tests.system.self_test_guest import report", 0),
+        ("from tests.system.support.self_test_guest import report", 0),
     ],
 )
 def test_a_test_may_import_only_helpers(check, source, status):

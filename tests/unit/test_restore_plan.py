@@ -1,4 +1,4 @@
-"""The plan of ``backups restore --all``, for the cases that tests/system/test_restore_newest.py does not reach."""
+"""The plan of ``backups restore --all``, for the cases that tests/system/backups/test_restore_newest.py does not reach."""
 
 from datetime import UTC, datetime, timedelta
 

@@ -3,5 +3,5 @@
     survey.py ─> hosts.py, cards.py, control_plane.py, waits.py ─> problems.py ─> status, console, notices, /metrics
 
 A new fault needs a ``Kind`` with a title in ``model/notice.py``, its words in ``sentences/notices.py``, a row in
-``faults.py``, a check that yields it, and a case in ``tests/system/problems.py``.
+``faults.py``, a check that yields it, and a case in ``tests/system/support/problems.py``.
 """

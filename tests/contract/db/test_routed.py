@@ -15,7 +15,7 @@ from jetbridge.model.networks.network import Binding, NewPort, Port
 from jetbridge.model.networks.routed import NETWORK_ID, FloatingIp, HostAddress, HostAllowance
 from jetbridge.model.networks.security_group import Rule, default_group_id
 from jetbridge.network.embedded import EmbeddedPorts, mac_address
-from tests.system import clock
+from tests.system.support import clock
 
 
 def make(database, number, project="red"):

@@ -3,8 +3,8 @@
 import sys
 from pathlib import Path
 
-from tests.system.cloud import fleet, gpu, host, running
-from tests.system.moves import Guest, delete_all
+from tests.system.support.cloud import fleet, gpu, host, running
+from tests.system.support.moves import Guest, delete_all
 
 FIRST, SECOND = "0000:08:00.0", "0000:09:00.0"
 hosts = host("h1", [gpu(8, product_id="0001")]), host("h2", [gpu(9, product_id="0001")]), host("h3", [])

@@ -9,9 +9,9 @@ import tempfile
 from pathlib import Path
 from types import SimpleNamespace
 
-from tests.system import drives
-from tests.system.cloud import fleet, gpu, host, new_cloud
-from tests.system.moves import Guest
+from tests.system.support import drives
+from tests.system.support.cloud import fleet, gpu, host, new_cloud
+from tests.system.support.moves import Guest
 
 HERE = Path(__file__).parent
 fourth = SimpleNamespace(**runpy.run_path(str(HERE.parent / "fourth-release-operations/record.py")))

@@ -9,13 +9,13 @@ import tempfile
 from pathlib import Path
 from types import SimpleNamespace
 
-from tests.system import recipes, routed
-from tests.system.backups import Nightly
-from tests.system.cloud import running
-from tests.system.moves import Guest
-from tests.system.queues import RELEASE
-from tests.system.sending import Sending
-from tests.system.teams import with_users
+from tests.system.support import recipes, routed
+from tests.system.support.backups import Nightly
+from tests.system.support.cloud import running
+from tests.system.support.moves import Guest
+from tests.system.support.queues import RELEASE
+from tests.system.support.sending import Sending
+from tests.system.support.teams import with_users
 
 HERE = Path(__file__).parent
 fourth = SimpleNamespace(**runpy.run_path(str(HERE.parent / "fourth-release/record.py")))

@@ -5,7 +5,7 @@ import sqlite3
 import tempfile
 from pathlib import Path
 
-from tests.system.cloud import T4, VF_CARD, VF_SPEC, fleet, gpu, host, running
+from tests.system.support.cloud import T4, VF_CARD, VF_SPEC, fleet, gpu, host, running
 
 HERE = Path(__file__).parent
 A40 = {"product_id": "2235", "driver": "nvidia"}

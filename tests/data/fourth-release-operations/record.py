@@ -12,8 +12,8 @@ from pathlib import Path
 
 from jetbridge.db.clock import utcnow
 from jetbridge.steps.observer import Moment
-from tests.system.cloud import fleet, gpu, host, new_cloud
-from tests.system.moves import Guest
+from tests.system.support.cloud import fleet, gpu, host, new_cloud
+from tests.system.support.moves import Guest
 
 HERE = Path(__file__).parent
 record = runpy.run_path(str(HERE.parent / "first-release/record.py"))["record"]

@@ -11,11 +11,11 @@ from types import SimpleNamespace
 
 from jetbridge.api.middleware.auth import stable_id
 from jetbridge.service.backup import write_backup
-from tests.system import drives, routed, volumes
-from tests.system.backups import Nightly
-from tests.system.cloud import fleet, gpu, host, running
-from tests.system.moves import post
-from tests.system.teams import with_users
+from tests.system.support import drives, routed, volumes
+from tests.system.support.backups import Nightly
+from tests.system.support.cloud import fleet, gpu, host, running
+from tests.system.support.moves import post
+from tests.system.support.teams import with_users
 
 HERE = Path(__file__).parent
 record = runpy.run_path(str(HERE.parent / "first-release/record.py"))["record"]

@@ -5,8 +5,8 @@ import tempfile
 from pathlib import Path
 
 from jetbridge.service.backup import write_backup
-from tests.system.cloud import running
-from tests.system.moves import EVERYTHING, KINDS, Guest, every_kind, prepare
+from tests.system.support.cloud import running
+from tests.system.support.moves import EVERYTHING, KINDS, Guest, every_kind, prepare
 
 HERE = Path(__file__).parent
 record = runpy.run_path(str(HERE.parent / "first-release/record.py"))["record"]

@@ -11,9 +11,9 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from jetbridge.client.job_folder import pack
-from tests.system.cloud import fleet, gpu, host, new_cloud
-from tests.system.jobs import job_path
-from tests.system.moves import post
+from tests.system.support.cloud import fleet, gpu, host, new_cloud
+from tests.system.support.jobs import job_path
+from tests.system.support.moves import post
 
 HERE = Path(__file__).parent
 sixth = SimpleNamespace(**runpy.run_path(str(HERE.parent / "sixth-release-operations/record.py")))

@@ -9,9 +9,9 @@ import tempfile
 from pathlib import Path
 from types import SimpleNamespace
 
-from tests.system.cloud import fleet, gpu, host, new_cloud
-from tests.system.jobs import job_path
-from tests.system.moves import Guest, post
+from tests.system.support.cloud import fleet, gpu, host, new_cloud
+from tests.system.support.jobs import job_path
+from tests.system.support.moves import Guest, post
 
 HERE = Path(__file__).parent
 fifth = SimpleNamespace(**runpy.run_path(str(HERE.parent / "fifth-release-operations/record.py")))

@@ -10,13 +10,13 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from jetbridge.cli.main import run
-from tests.system import preparations
-from tests.system.backups import Nightly
-from tests.system.cloud import running
-from tests.system.jobs import Jobs, print_result
-from tests.system.queues import RELEASE
-from tests.system.sending import Sending
-from tests.system.teams import with_users
+from tests.system.support import preparations
+from tests.system.support.backups import Nightly
+from tests.system.support.cloud import running
+from tests.system.support.jobs import Jobs, print_result
+from tests.system.support.queues import RELEASE
+from tests.system.support.sending import Sending
+from tests.system.support.teams import with_users
 
 HERE = Path(__file__).parent
 fifth = SimpleNamespace(**runpy.run_path(str(HERE.parent / "fifth-release/record.py")))

@@ -8,11 +8,11 @@ from pathlib import Path
 
 from jetbridge.cli.main import run
 from jetbridge.service.backup import write_backup
-from tests.system.block_storage import BlockStorage
-from tests.system.cloud import fleet, gpu, host
-from tests.system.joined import JoinedCloud
-from tests.system.moves import Guest
-from tests.system.volumes import Volume
+from tests.system.support.block_storage import BlockStorage
+from tests.system.support.cloud import fleet, gpu, host
+from tests.system.support.joined import JoinedCloud
+from tests.system.support.moves import Guest
+from tests.system.support.volumes import Volume
 
 HERE = Path(__file__).parent
 record = runpy.run_path(str(HERE.parent / "first-release/record.py"))["record"]

@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from tests.system import routed
 from tests.system.access import rows
 from tests.system.access.table import HOST, USERS, World
-from tests.system.cloud import fleet, gpu, host, running
+from tests.system.support import routed
+from tests.system.support.cloud import fleet, gpu, host, running
 from tests.unit.api.app import PasswordFile
 
 ROWS = [

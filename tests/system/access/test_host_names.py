@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.system.cloud import fleet, gpu, host, running
+from tests.system.support.cloud import fleet, gpu, host, running
 from tests.unit.api.app import PasswordFile
 
 ADMIN, MEMBER = ("admin", "pw"), ("member", "pw")

@@ -10,9 +10,9 @@ from jetbridge.api.readers import visible_faults
 from jetbridge.db import servers
 from jetbridge.db.engine import Database
 from jetbridge.model.context import RequestContext
-from tests.system.cloud import T4_ALIAS, fleet, gpu, host, running
-from tests.system.releases import FIRST
-from tests.system.volumes import Volume
+from tests.system.support.cloud import T4_ALIAS, fleet, gpu, host, running
+from tests.system.support.releases import FIRST
+from tests.system.support.volumes import Volume
 from tests.unit.api.app import PasswordFile
 
 pytestmark = pytest.mark.ci

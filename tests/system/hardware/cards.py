@@ -5,7 +5,7 @@ import shlex
 import sys
 
 from tests.servers import fmpm
-from tests.system.cloud import gpu
+from tests.system.support.cloud import gpu
 
 MODULES = dict(enumerate((f"{bus}:00.0" for bus in ("52", "1b", "61", "43", "d1", "9d", "df", "c3")), start=1))
 """Module ids are not in PCI order."""

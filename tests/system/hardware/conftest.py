@@ -6,8 +6,8 @@ import itertools
 import pytest
 
 from jetbridge.virt.guest import parse_domain
-from tests.system.cloud import fleet, host, running
-from tests.system.invariants import check_always, check_at_rest
+from tests.system.support.cloud import fleet, host, running
+from tests.system.support.invariants import check_always, check_at_rest
 
 PRODUCTS = {"gpu": "1eb8", "small": "2206", "large": "2204", "sound": "1aef"}
 ALIASES = [

@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.system.bad_cards import ERROR, failing, starts
-from tests.system.cloud import gpu
 from tests.system.hardware.conftest import in_both_modes
+from tests.system.support.bad_cards import ERROR, failing, starts
+from tests.system.support.cloud import gpu
 
 pytestmark = in_both_modes
 TWO_NODES = {"cells": 2, "cpus_per_cell": 8, "memory_mb_per_cell": 16384}

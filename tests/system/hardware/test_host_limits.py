@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.system.cloud import gpu
+from tests.system.support.cloud import gpu
 
 GIB = 1024
 HUGE_HOST = {"cells": 1, "cpus_per_cell": 16, "memory_mb_per_cell": 64 * GIB, "hugepages": {1048576: 56}}

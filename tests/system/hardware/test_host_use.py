@@ -5,10 +5,10 @@ import yaml
 
 from jetbridge.cli.main import run
 from jetbridge.config.fleet import load_fleet
-from tests.system import moves
-from tests.system.cloud import T4, gpu
 from tests.system.hardware.cards import CONFIG, VGPU, card
 from tests.system.hardware.conftest import content, in_both_modes
+from tests.system.support import moves
+from tests.system.support.cloud import T4, gpu
 
 OPEN_ON_HOST = {"driver": "nvidia", "open_by": "nvidia-persiste"}
 

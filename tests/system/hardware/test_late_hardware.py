@@ -9,7 +9,7 @@ import pytest
 from jetbridge.config.fleet import load_fleet
 from jetbridge.virt.simulated import open_fleet_host
 from tests.servers import fmpm
-from tests.system.cloud import fleet, gpu, host, running
+from tests.system.support.cloud import fleet, gpu, host, running
 
 pytestmark = pytest.mark.slow
 RESUME = {"resume_guests_state_on_host_boot": True}

@@ -3,9 +3,9 @@
 import pytest
 
 from tests.servers import fmpm
-from tests.system.cloud import gpu
 from tests.system.hardware.cards import MODULES, Board
 from tests.system.hardware.conftest import in_both_modes
+from tests.system.support.cloud import gpu
 
 pytestmark = [pytest.mark.slow, in_both_modes]
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.system.cloud import gpu
 from tests.system.hardware.conftest import in_both_modes
+from tests.system.support.cloud import gpu
 from tests.unit.virt.topologies import parent_controllers
 
 pytestmark = in_both_modes

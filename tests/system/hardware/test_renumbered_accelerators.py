@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.system.cloud import T4, gpu
-from tests.system.moves import post
+from tests.system.support.cloud import T4, gpu
+from tests.system.support.moves import post
 
 CONFIG = {"pci": {"device_spec": []}, "accelerator": {"device_spec": [{**T4, "type": "GPU"}]}}
 WAYS = {"shelve": ("SHELVED_OFFLOADED", "unshelve"), "jetbridge:release": ("SHUTOFF", "os-start")}

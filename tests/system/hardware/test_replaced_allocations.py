@@ -4,8 +4,8 @@ import pytest
 
 from jetbridge.compute.devices.pci import providers as pci_providers
 from jetbridge.compute.reporting import providers
-from tests.system.cloud import gpu
 from tests.system.hardware.conftest import content
+from tests.system.support.cloud import gpu
 
 
 @pytest.mark.slow

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.system import allocations
 from tests.system.hardware.cards import CONFIG, TYPES, VGPU, card
+from tests.system.support import allocations
 
 pytestmark = [pytest.mark.slow, pytest.mark.parametrize("kind", TYPES)]
 

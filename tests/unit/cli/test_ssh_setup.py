@@ -1,4 +1,4 @@
-"""What `jetbridge ssh --setup` does to the user's files. tests/system/test_ssh_by_name.py connects with them."""
+"""What `jetbridge ssh --setup` does to the user's files. tests/system/commands/test_ssh_by_name.py connects with them."""
 
 import subprocess
 from pathlib import PurePath

@@ -1,4 +1,4 @@
-"""``jetbridge.core``, as a program uses it. tests/system/test_core_agrees.py compares its choices with the service's."""
+"""``jetbridge.core``, as a program uses it. tests/system/devices/test_core_agrees.py compares its choices with the service's."""
 
 import copy
 import sys

@@ -8,7 +8,7 @@ from jetbridge.diagnose.redaction import public_domain, public_text
 from jetbridge.diagnose.self_test import Given, boot_problems, host_problems
 from jetbridge.virt.host_logs import device_messages, qemu_messages
 from jetbridge.virt.libvirt.files import LocalHostFiles
-from tests.system.self_test_guest import ADDRESS, LARGE_BAR, NO_BAR, SMALL_BAR, guest_output
+from tests.system.support.self_test_guest import ADDRESS, LARGE_BAR, NO_BAR, SMALL_BAR, guest_output
 from tests.unit.diagnose.probed_guest import ProbedGuest
 
 CARD = Given("0000:3b:00.0", "10de:1eb8", {0: 16 << 20, 1: 64 << 30})

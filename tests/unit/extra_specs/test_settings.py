@@ -24,9 +24,9 @@ from tests.unit.extra_specs.samples import (
 from tests.unit.virt.guests import FILES, HOST, SERVER
 
 OUTSIDE_XML = ("img_config_drive", "os_shutdown_timeout", "os_require_quiesce", "hw_volume_bus")
-"""Covered by tests/system/test_guests.py, test_cds.py, test_cloud_images.py and tests/guest/test_gpu_machine.py."""
+"""Covered by tests/system/guests/test_guests.py, test_cds.py, test_cloud_images.py and tests/guest/test_gpu_machine.py."""
 NEEDS_GPUS = ("jetbridge:gpu_peer_access",)
-"""Covered by tests/system/test_gpu_layout.py."""
+"""Covered by tests/system/devices/test_gpu_layout.py."""
 LIMITS = ("hw:cpu_max_threads", "hw_video:ram_max_mb")
 """Keys whose only effect is to permit or refuse another key."""
 

@@ -5,7 +5,7 @@ import pytest
 from jetbridge.pci.guest_tree import DeviceFacts
 from jetbridge.virt.guest import GuestSpec, PciHostdev, build_domain, read_address
 from jetbridge.virt.guest.peers import with_peer_access
-from tests.system.gpu_layouts import cliques
+from tests.system.support.gpu_layouts import cliques
 
 DEBIAN_12, DEBIAN_13 = 7_002_022, 10_000_002
 

@@ -11,7 +11,7 @@ from tests.system.access.table import (
     gets,
     provides,
 )
-from tests.system.cloud import DEPLOYMENT, JOINED
+from tests.system.support.cloud import DEPLOYMENT, JOINED
 
 SERVICE = {"host": f"{HOST}-2", "binary": "nova-compute"}
 

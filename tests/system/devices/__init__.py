@@ -1,0 +1,1 @@
+"""PCI devices, vGPUs and accelerators."""

@@ -1,0 +1,1 @@
+"""Hosts: joining, drains and the link."""

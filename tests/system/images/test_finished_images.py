@@ -1,0 +1,75 @@
+"""An image that has all its data outlives the operation that wrote it, unless that data is wrong."""
+
+from contextlib import contextmanager
+
+import pytest
+
+from jetbridge.errors import ServiceUnavailable
+from jetbridge.steps.observer import Moment, no_observer
+from jetbridge.steps.runner import Interrupted
+from tests.connections import connected
+from tests.servers.ports import free_port
+from tests.system.support.block_storage import BlockStorage
+from tests.system.support.cloud import fleet, host, new_cloud
+from tests.system.support.moves import Guest, snapshot_of
+
+pytestmark = pytest.mark.all_in_one
+
+
+@contextmanager
+def started(folder, store, observe=no_observer):
+    port = free_port()
+    glance = f"http://127.0.0.1:{port}/image" if store == "glance" else None
+    cloud = new_cloud(folder, connected(glance={"endpoint_override": glance}))
+    cloud.write_fleet(fleet(host("h1", [])))
+    cloud.start(observe, port)
+    try:
+        cloud.wait_hosts_reported()
+        yield cloud
+    finally:
+        cloud.stop()
+
+
+@pytest.mark.parametrize("store", ["embedded", pytest.param("glance", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("event", ["delete", pytest.param("failure", marks=pytest.mark.slow)])
+def test_an_active_snapshot_stays_when_its_operation_is_cut_short(tmp_path, store, event):
+    """Packer deletes its server as soon as the image is active, which is before the operation has ended."""
+
+    def after_the_upload(step, moment):
+        if (step, moment) == ("upload", Moment.CHANGED):
+            if event == "failure":
+                raise ServiceUnavailable(reason="the host is gone")
+            cloud.delete(guest.id)
+            raise Interrupted  # as the last progress report of a long upload does
+
+    with started(tmp_path, store, after_the_upload) as cloud:
+        guest = Guest.boot(cloud, {})
+        image = snapshot_of(guest)
+        ended = "SELECT state FROM builds WHERE kind = 'snapshot' AND state IN ('done', 'failed')"
+        assert cloud.until(lambda: cloud.sql(ended), "the snapshot has ended") == [("failed",)]
+        copy = Guest(cloud, cloud.boot(cloud.flavor("copy", {}), imageRef=image))
+        assert (copy.wait_stable(), copy.read()) == ("ACTIVE", guest.id)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("damage", ["os_hash_value = '0'", "os_hash_algo = 'sha256', checksum = '0'"])
+def test_an_image_that_was_stored_with_a_wrong_checksum_is_deleted(tmp_path, damage):
+    with started(tmp_path, "glance") as cloud:
+        guest, storage = Guest.boot(cloud, {}), BlockStorage(cloud)
+        volume = storage.create()
+        cloud.execute_sql(
+            "CREATE TRIGGER damage AFTER UPDATE OF status ON images WHEN new.status = 'active'"
+            f" BEGIN UPDATE images SET {damage} WHERE id = new.id; END"
+        )
+        image = snapshot_of(guest)
+        assert guest.wait_stable() == "ACTIVE"
+        assert "wrong checksum" in guest.message
+        assert storage.image(image) is None
+
+        image = storage.upload(volume)
+        storage.wait(volume)
+        assert storage.image(image) is None
+
+        assert guest.attempt("shelve") == "ACTIVE"
+        assert "wrong checksum" in guest.message
+        assert guest.read() == guest.id

@@ -1,0 +1,307 @@
+"""`jetbridge run`, `logs` and `launch -- COMMAND`, with simulated guests."""
+
+import json
+import signal
+import subprocess
+import sys
+
+import pytest
+
+from jetbridge.client import lost_replies
+from tests.system.support.cloud import running
+from tests.system.support.flaky_proxy import flaky_proxy
+from tests.system.support.jobs import print_result
+from tests.system.support.laptops import Site
+from tests.system.support.moves import Guest
+from tests.system.support.reservations import reservation_settings
+from tests.system.support.turns import ONE_MACHINE
+
+pytestmark = pytest.mark.ci
+
+
+@pytest.fixture(scope="module")
+def shared_site(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("jobs")
+    with running(folder, ONE_MACHINE, reservation_settings(folder)) as cloud:
+        yield Site(cloud)
+
+
+@pytest.fixture
+def site(shared_site, capsys, monkeypatch, tmp_path):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    shared_site.capsys, shared_site.monkeypatch = capsys, monkeypatch
+    yield shared_site
+    shared_site.reset()
+
+
+def job(site):
+    return json.loads(site.type("logs", "train", "--json").out)
+
+
+def test_list_and_ssh_name_a_panic_and_their_advice_works(site):
+    server = json.loads(site.type("launch", "train", "--until-running", "--json").out)
+    site.cloud.hypervisor("h1").guest_panics(site.cloud.show(server["id"])["OS-EXT-SRV-ATTR:instance_name"])
+    site.cloud.update_resources("h1")
+    assert "crashed" in site.type("list").out
+    assert "`jetbridge stop train` and `jetbridge start train`" in site.type("ssh", "train", code=255).err
+    site.type("stop", "train")
+    site.type("start", "train")
+    assert "panic" not in site.type("list").err
+
+
+def test_a_script_runs_jobs_in_a_row_and_gets_their_codes(site):
+    words = ["echo", "a b", "", "--json", "--", "--help", "$HOME"]
+    assert "is simulated" in site.type("launch", "train", "--wait", "--", *words).out
+    assert job(site)["command"] == words
+    assert "jetbridge run train" in site.type("launch", "train", "--", *words, code=1).err
+
+    assert json.loads(site.type("run", "train", "--wait", "--json", "--", "false", code=1).out)["state"] == "failed"
+    assert site.view("train")["footprint"] == "disks_only"
+    assert "failed (1)" in site.type("list").out
+    assert "is simulated" in site.type("logs", "train", user="ali").out
+    site.type("run", "train", "--", "true", user="ali", code=1)
+    site.type("logs", "train", user="bo", code=3)
+    assert "Ask its owner" in site.type("logs", site.view("train")["id"], user="admin", code=1).err
+
+
+@pytest.mark.slow
+def test_stop_cancels_a_queued_job_and_a_running_one(site):
+    site.run(site.flavors["gpu.GPU"], "ana", name="train")
+    assert "JOB" not in site.type("list").out
+    assert "has no job" in site.type("logs", "train", code=3).err
+    assert "add --yes" in site.type("run", "train", "--", "true", code=1).err
+    site.type("stop", "train")
+    site.launch("other", user="bo")
+    site.type("run", "train", "--queue", "0", "--", "true", code=1)
+
+    assert "jetbridge logs train" in site.type("run", "train", "--", "true").out
+    assert "queued" in site.type("list").out
+    site.type("stop", "train")
+    assert "cancelled" in site.type("logs", "train", "--wait", code=125).err
+
+    site.type("run", "train", "--", "sleep", "infinity")
+    site.type("stop", "other", user="bo")
+    site.cloud.until(lambda: job(site)["state"] == "running", "the job runs")
+    assert "interrupted" in site.type("stop", "train").out
+    site.type("logs", "train", "--wait", code=125)
+
+
+def test_the_log_is_read_in_the_guest_while_the_job_runs_and_after_a_crash(site, tmp_path, monkeypatch):
+    """A simulated guest has no shell, so the stand-in for ssh runs its command here."""
+    site.type("launch", "train", "--", "sleep", "infinity")
+    site.cloud.until(lambda: job(site)["state"] == "running", "the job runs")
+    (tmp_path / f"{job(site)['id']}.log").write_text("epoch 1\n" + "\r 5%|#   |" * 5000)
+    ssh = tmp_path / "ssh"
+    ssh.write_text(
+        '#!/bin/bash\ncase " $* " in *" -G "*) exit ;; esac\n'
+        f'line=${{*: -1}}; exec sh -c "${{line//\\/var\\/log\\/jetbridge-jobs/{tmp_path}}}"\n'
+    )
+    ssh.chmod(0o755)
+    monkeypatch.setenv("PATH", f"{tmp_path}:/usr/bin")
+    assert site.type("logs", "train").out == "epoch 1\n 5%|#   |\n"
+
+    view = site.view(site.view("train")["id"], "admin")
+    site.cloud.hypervisor(view["host"]).destroy_domain(view["domain"])
+    site.cloud.update_resources(view["host"])
+    assert "`jetbridge start train --without-gpus`" in site.type("logs", "train", "--wait", code=125).err
+    assert "/var/log/jetbridge-job.log" in site.type("logs", "train").err
+
+    site.type("start", "train", "--without-gpus", "--no-wait")
+    site.cloud.wait(view["id"], "ACTIVE")
+    assert site.type("logs", "train").out == "epoch 1\n 5%|#   |\n"
+    ssh.write_text('#!/bin/sh\ncase " $* " in *" -G "*) exit ;; esac\necho Permission denied; exit 255\n')
+    assert "Permission denied" in site.type("logs", "train").err
+
+
+def test_a_repeated_launch_keeps_its_queued_job_and_stop_cancels_that(site):
+    site.launch("other", user="bo")
+    first, second = (json.loads(site.type("launch", "train", "--json", "--", "true").out) for _ in range(2))
+    assert first["id"] == second["id"]
+    site.type("launch", "train", "--", "false", code=1)
+    assert "jetbridge delete train" in site.type("stop", "train").out
+    assert (job(site)["state"], job(site)["cause"]) == ("not_run", "cancelled")
+
+
+def queue_job(site):
+    site.type("launch", "train", "--wait", "--", "true")
+    site.launch("other", user="bo")
+    site.type("run", "train", "--", "sleep", "infinity")
+    site.cloud.until(lambda: "waiting" in site.type("list").out, "the server waits")
+
+
+def test_no_advice_cancels_a_job_unannounced(site):
+    queue_job(site)
+    for words in (["start", "--without-gpus"], ["give", "ali", "--yes"], ["change-flavor", "gpu.GPU"]):
+        assert "cancels the job" in site.type(words[0], "train", *words[1:], code=1).err
+    assert "stops when that ends" in site.type("start", "train", "--no-wait").err
+    assert job(site)["state"] == "queued"
+
+
+@pytest.mark.slow
+def test_the_advice_to_a_server_that_waits_without_a_job_keeps_its_place(site):
+    site.launch("other", user="bo")
+    site.type("launch", "train", "--no-wait")
+    site.cloud.until(lambda: "waiting" in site.type("list").out, "the server waits")
+    assert "With --replace" in site.type("run", "train", "--", "false", code=1).err
+    site.type("run", "train", "--replace", "--", "false")
+    site.type("stop", "other", user="bo")
+    site.type("logs", "train", "--wait", code=1)
+
+
+def stand_in_for_ssh(site, folder, body):
+    """A simulated guest has no shell. ``body`` gets the program that the client has sent as $program."""
+    ssh = folder / "ssh"
+    ssh.write_text(
+        '#!/bin/bash\ncase " $* " in *" -G "*) exit ;; esac\n'
+        'eval "set -- ${*: -1}"; program=$(cut -d" " -f3 <<<"$3" | base64 -d); shift 3\n'
+        f"{body}\n"
+    )
+    ssh.chmod(0o755)
+    site.monkeypatch.setenv("PATH", f"{folder}:/usr/bin")
+
+
+def console_of(site, name):
+    return Guest(site.cloud, site.view(name)["id"]).disk.with_name("console.log")
+
+
+def test_run_asks_before_it_starts_a_job_in_a_running_server_and_a_failed_login_changes_nothing(site, tmp_path):
+    site.run(site.flavors["gpu.GPU"], "ana", name="train")
+    stand_in_for_ssh(site, tmp_path, "echo Permission denied >&2; exit 255")
+    assert "notebooks" in site.type("run", "train", "--", "true", answers="n\n", code=1).err
+    assert "Permission denied" in site.type("run", "train", "--yes", "--wait", "--", "true", code=125).err
+    assert (site.view("train")["job"], site.view("train")["vm_state"]) == (None, "active")
+
+    report = f"echo \"jetbridge-job: $(sed -n 's/^job_id=//p') running;\" >>{console_of(site, 'train')}"
+    stand_in_for_ssh(site, tmp_path, f"echo Welcome; echo jetbridge-ready; {report}")
+    assert "has started" in site.type("run", "train", "--", "true", answers="y\n").out
+    assert job(site)["state"] == "running"
+
+
+def test_a_job_whose_script_for_ssh_is_lost_is_said_not_to_run(site, tmp_path, monkeypatch):
+    monkeypatch.setattr(lost_replies, "ARRIVAL_SECONDS", 0)
+    site.run(site.flavors["gpu.GPU"], "ana", name="train")
+    stand_in_for_ssh(site, tmp_path, "echo jetbridge-ready; cat")
+    with flaky_proxy(site.cloud.url) as proxy:
+
+        def drop_the_second(method, path):  # the first is refused, because the server runs
+            if path.endswith("/job"):
+                proxy.fault = lambda method, path: "drop" if path.endswith("/job") else None
+
+        proxy.fault = drop_the_second
+        output = site.type("run", "train", "--url", proxy.url, "--yes", "--wait", "--", "true", code=125)
+    assert "the job does not run" in output.err
+
+
+def test_the_question_of_run_names_the_end_that_the_job_will_have(site):
+    site.run(site.flavors["gpu.GPU"], "ana", name="train")
+    site.type("deadline", "train", "--for", "8h")
+    assert "it will be stopped at" in site.type("run", "train", "--", "true", answers="n\n", code=1).err
+    question = site.type("run", "train", "--for", "2h", "--", "true", answers="n\n", code=1).err
+    assert "still runs after 2h" in question
+    assert "stopped at" not in question
+
+
+@pytest.mark.slow
+def test_run_stops_a_server_without_gpus_only_for_a_job_that_is_accepted(site):
+    site.run(site.flavors["gpu.GPU"], "ana", name="train")
+    site.type("stop", "train")
+    site.type("start", "train", "--without-gpus")
+    site.launch("other", user="bo")
+    assert "add --yes" in site.type("run", "train", "--", "true", code=1).err
+    assert "in use" in site.type("run", "train", "--yes", "--queue", "0", "--", "true", code=1).err
+    assert site.view("train")["vm_state"] == "active"
+
+    site.type("run", "train", "--", "false", answers="y\n")
+    assert "--replace" in site.type("run", "train", "--", "true", code=1).err
+    site.type("run", "train", "--replace", "--", "true")
+    site.type("stop", "other", user="bo")
+    assert "is simulated" in site.type("logs", "train", "--follow").out
+
+
+@pytest.mark.parametrize("ssh", ["works", "is cut once", "is refused"])
+def test_follow_prints_each_line_once_and_exits_with_the_jobs_code(site, tmp_path, ssh):
+    site.type("launch", "train", "--", "sleep", "infinity")
+    site.cloud.until(lambda: job(site)["state"] == "running", "the job runs")
+    job_id, console = job(site)["id"], console_of(site, "train")
+    (tmp_path / f"{job_id}.log").write_text("epoch 1\n\x1b[31mepoch 2\n")
+    print_result(tmp_path / "result", job_id, "exited 3", b"epoch 1\nepoch 2\nend\n")
+    in_guest = f'sh -c "$(sed "s,/var/l../jetbridge-jobs,{tmp_path}," <<<"$program")" "$@"'
+    end = f"cat {tmp_path}/result >>{console}"
+    works = f"echo end >>{tmp_path}/{job_id}.log; echo exited 3 >{tmp_path}/{job_id}; {in_guest}; {end}"
+    bodies = {
+        "works": works,
+        "is cut once": f'[ -n "$3" ] || {{ printf "jetbridge-log 0\\nepoch 1\\n\\e[3"; exit 255; }}; {works}',
+        "is refused": f"{end}; exit 255",
+    }
+    stand_in_for_ssh(site, tmp_path, bodies[ssh])
+    assert site.type("logs", "train", "--follow", code=3).out == "epoch 1\nepoch 2\nend\n"
+
+
+def test_a_colleagues_stop_does_not_hide_the_notice_of_the_job(site):
+    site.type("launch", "train", "--", "sleep", "infinity")
+    site.cloud.until(lambda: job(site)["state"] == "running", "the job runs")
+    site.type("stop", "train", "--yes", user="ali")
+    notices = site.type("notices").out
+    assert "ali stopped" in notices
+    assert "jetbridge logs train" in notices
+
+
+def test_a_wait_for_a_job_whose_server_is_deleted_ends_without_an_exit_code(site):
+    queue_job(site)
+    command = [sys.executable, "-m", "jetbridge.cli.main", *site.words("logs", "train", "--wait")]
+    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as waiting:
+        progress = waiting.stderr.readline()
+        site.type("delete", "train", "--yes")
+        assert "in the queue" in progress
+        assert "was deleted" in waiting.stderr.read()
+    assert waiting.returncode == 125
+
+
+@pytest.mark.slow
+def test_a_wait_does_not_declare_a_server_deleted_when_its_owner_changes_project(site):
+    site.type("launch", "train", "--", "sleep", "infinity")
+    project = site.view("train")["project"]
+    site.cloud.until(lambda: job(site)["state"] == "running", "the job runs")
+    command = [sys.executable, "-m", "jetbridge.cli.main", *site.words("logs", "train", "--wait")]
+    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as waiting:
+        waiting.stderr.readline()
+        site.ok("PATCH", "/jetbridge/v1/users/ana", {"project": "elsewhere"})
+        error = waiting.stderr.read()
+    site.ok("PATCH", "/jetbridge/v1/users/ana", {"project": project})
+    assert "moved you to another project, and the job goes on" in error
+    assert job(site)["state"] == "running"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("option", ["--wait", "--follow"])
+def test_ctrl_c_names_the_command_that_resumes_the_same_wait(site, option):
+    queue_job(site)
+    command = [sys.executable, "-m", "jetbridge.cli.main", *site.words("logs", "train", option)]
+    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as waiting:
+        waiting.stderr.readline()
+        waiting.send_signal(signal.SIGINT)
+        assert f"`jetbridge logs train {option}` waits again" in waiting.stderr.read()
+    assert job(site)["state"] == "queued"
+
+
+@pytest.mark.parametrize(
+    ("words", "advice"),
+    [
+        (["run", "train"], "COMMAND"),
+        (["run", "train", "python", "train.py", "--json"], "Write -- before"),
+        (["run", "train", "python", "--epochs", "3"], "Write -- before"),
+        (["run", "train", "--", "python train.py"], "bash -c 'python train.py'"),
+        (["run", "train", "--", "SEED=1", "python"], "bash -c 'SEED=1 python'"),
+        (["run", "train", "--queue", "soon", "--", "true"], "invalid --queue"),
+        (["run", "train", "--", "--wait", "python"], "options before --"),
+        (["run", "--", "python", "train.py"], "Name the server before --"),
+        (["launch", "--", "python", "train.py"], "Name the server before --"),
+        (["logs", "train", "--follow", "--json"], "give --wait"),
+        (["launch", "train", "A100"], "--gpu MODEL"),
+        (["launch", "train", "--", ""], "is empty"),
+        (["launch", "train", "--wait", "--no-wait", "--", "true"], "without --no-wait"),
+    ],
+)
+def test_a_slip_is_refused_before_it_waits_for_a_turn(site, words, advice):
+    assert advice in site.type(*words, code=2).err
+    assert site.names() == []

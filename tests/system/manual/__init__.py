@@ -1,0 +1,1 @@
+"""The manual's transcripts, and a team's first week and term."""

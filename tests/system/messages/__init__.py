@@ -1,0 +1,1 @@
+"""Faults, refusals, notices and reports."""

@@ -1,0 +1,1 @@
+"""The queue, turns, reservations and quotas."""

@@ -1,0 +1,1 @@
+"""A server's life: boots, moves, releases and deletes."""

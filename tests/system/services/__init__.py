@@ -1,0 +1,1 @@
+"""The processes: deployments, outages and upgrades."""

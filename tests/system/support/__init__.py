@@ -1,0 +1,1 @@
+"""What the system tests share: clouds, people, fleets and checks."""
