@@ -31,7 +31,7 @@ from jetbridge.model.networks.host_network import (
 )
 from jetbridge.model.networks.network_problems import ProbeStep
 from jetbridge.model.networks.refused_destinations import Refusal
-from jetbridge.virt.routed import bridge, flows, probe, refusals, ruleset, uplinks, way_out_problems, wireguard
+from jetbridge.virt.routed import bridge, flows, outbound_problems, probe, refusals, ruleset, uplinks, wireguard
 from jetbridge.virt.routed.commands import find, run
 from jetbridge.virt.routed.lan import Device, Lan
 from jetbridge.virt.routed.names import Names
@@ -257,7 +257,7 @@ class Keeper:
                 cause = "the routed network's nftables tables are missing or outdated"
                 found.append(NetworkProblem("network.rules", cause, RESTART))
             found += self.names.problems(state, lan)
-            return [*found, *find_problems(state, lan), *way_out_problems.problems(state.local, floating, lan)]
+            return [*found, *find_problems(state, lan), *outbound_problems.problems(state.local, floating, lan)]
 
     def refusals(self) -> list[Refusal]:
         if (state := self._stored()) is None:

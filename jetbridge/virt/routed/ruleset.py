@@ -24,7 +24,7 @@ from jetbridge.model.networks.host_network import (
     Opening,
     tap_name,
 )
-from jetbridge.virt.routed import nat_rules, refusals, way_out_rules
+from jetbridge.virt.routed import nat_rules, outbound_rules, refusals
 from jetbridge.virt.routed.syntax import CLIENT, OURS, SERVER, Chains, port_range, set_of
 
 TABLES = ("inet jetbridge", "bridge jetbridge")
@@ -85,12 +85,12 @@ def render(state: NetworkState, surroundings: Surroundings, marker: str) -> Rule
     floating = [port for port in ports if port.floating_ip in surroundings.floating]
     marked = {MARKER_CHAIN: [f'return comment "{marker}"']}
     recorded = refusals.guests_by_set(state)
-    privileged = way_out_rules.privileged(local, surroundings.lans)
+    privileged = outbound_rules.privileged(local, surroundings.lans)
     chains = {
         **marked,
         **refusals.chains(recorded),
         **_forwarding(local.cidr, floating),
-        **way_out_rules.chains(local, surroundings.private, surroundings.uplinks, surroundings.lans),
+        **outbound_rules.chains(local, surroundings.private, surroundings.uplinks, surroundings.lans),
         **_host(local.gateway, local.openings),
         **_groups(ports, rules),
         **nat_rules.chains(local, floating, surroundings.floating, privileged, surroundings.has_responder),
@@ -217,7 +217,7 @@ def _host(gateway: str, openings: Sequence[Opening]) -> Chains:
                 f"ct original ip daddr {gateway} meta l4proto {protocol} ct original proto-dst {port} accept"
                 for protocol, port in (("tcp", 53), ("udp", 53), ("udp", 67))
             ),
-            *(f"{way_out_rules.service(each)} goto egress_groups" for each in openings if each.here and each.guests),
+            *(f"{outbound_rules.service(each)} goto egress_groups" for each in openings if each.here and each.guests),
             refusals.REFUSE,
         ],
         "output": [

@@ -13,8 +13,8 @@ from jetbridge.model.networks.network_problems import ProbeStep
 from jetbridge.model.networks.refused_destinations import Refusal
 from jetbridge.model.networks.routed import HOST_NETWORK
 from jetbridge.virt.connection import HypervisorEvent
+from jetbridge.virt.routed.outbound_problems import unrestricted
 from jetbridge.virt.routed.validation import require_free, validate
-from jetbridge.virt.routed.way_out_problems import unrestricted
 from jetbridge.virt.simulated.machine import SimulatedMachine
 
 LAN = IPv4Network("172.24.0.0/14")
