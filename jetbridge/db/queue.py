@@ -130,6 +130,9 @@ _LISTING = (
     .order_by(_t.since, _t.operation_id)
 )
 _LISTING_OF_SERVERS = LookupQuery(_LISTING, _t.instance_uuid)
+_HAS_NO_TURN = (_b.state == "waiting") | (_t.since.is_not(None) & _t.compute_node_id.is_(None))
+_WAITING = sa.select(_t.instance_uuid).where(_IS_ACTIVE, _HAS_NO_TURN)
+_WAITING_AMONG = LookupQuery(_WAITING, _t.instance_uuid)
 _REQUEST = sa.select(_t.request).where(_t.instance_uuid == sa.bindparam("server"))
 _DELETE = queue_entries.delete().where(_t.instance_uuid == sa.bindparam("server"))
 _UPDATE = queue_entries.update().where(_t.instance_uuid == sa.bindparam("server"))
@@ -221,19 +224,14 @@ def listing(conn: Connection, project_id: str | None = None) -> list[QueuedReque
 
 def waiting_among(conn: Connection, server_uuids: Sequence[str]) -> set[str]:
     """Return those of the servers whose request is in the queue, and has not had its turn."""
-    return {row.instance_uuid for row in LookupQuery(_waiting_servers(), _t.instance_uuid).among(conn, server_uuids)}
+    return {row.instance_uuid for row in _WAITING_AMONG.among(conn, server_uuids)}
 
 
 def waiting_by_vm_state(conn: Connection) -> dict[str, int]:
     """Count the servers that ``waiting_among`` would return."""
-    is_waiting = instances.c.uuid.in_(_waiting_servers()) & (instances.c.deleted == 0)
+    is_waiting = instances.c.uuid.in_(_WAITING) & (instances.c.deleted == 0)
     query = sa.select(instances.c.vm_state, sa.func.count()).where(is_waiting).group_by(instances.c.vm_state)
     return dict(conn.execute(query).all())
-
-
-def _waiting_servers() -> sa.Select[Any]:
-    has_no_turn = (_b.state == "waiting") | (_t.since.is_not(None) & _t.compute_node_id.is_(None))
-    return sa.select(_t.instance_uuid).where(_IS_ACTIVE, has_no_turn)
 
 
 def requests_of(conn: Connection, server_uuids: Sequence[str]) -> list[QueuedRequest]:

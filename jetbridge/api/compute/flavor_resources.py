@@ -33,11 +33,11 @@ def requested_groups(services: ApiServices, flavor: Flavor) -> tuple[RequestGrou
         return groups
     with services.database.read() as conn:
         for problem in unattached_devices(conn, services.aliases, flavor):
-            raise Invalid(f"Flavor {flavor.name}: {problem}.")
+            raise Invalid(f"Flavor {flavor.name}: {problem.cause}.", fix=f"{problem.fix}.")
         return tuple(_without_pci_devices(conn, group) for group in groups)
 
 
-def unattached_devices(conn: Connection, aliases: AliasTable, flavor: Flavor) -> Iterator[str]:
+def unattached_devices(conn: Connection, aliases: AliasTable, flavor: Flavor) -> Iterator[Invalid]:
     """Describe each ``resources:`` key that would take a device without attaching it, with the key to use instead."""
     for key, amount in flavor.extra_specs.items():
         prefix, _, name = key.partition(":")
@@ -57,7 +57,8 @@ def unattached_devices(conn: Connection, aliases: AliasTable, flavor: Flavor) ->
             noun, fix = "an accelerator", _profile_advice(conn, name, int(amount))
         else:
             continue
-        yield f"extra spec {key}={amount} takes {noun} in Placement without attaching it. Replace it with {fix}"
+        cause = f"extra spec {key}={amount} takes {noun} in Placement without attaching it"
+        yield Invalid(cause, fix=f"Replace it with {fix}")
 
 
 def _without_pci_devices(conn: Connection, group: RequestGroup) -> RequestGroup:

@@ -36,7 +36,7 @@ def test_readers_share_one_forecast_and_store_nothing(machine):
     with machine.cloud.service.database.statement_hook(statements.append):
         for _ in range(10):
             poll()
-    plans = [each for each in statements if each.startswith("SELECT queue_entries.instance_uuid") and "claims" in each]
+    plans = [each for each in statements if each.startswith("SELECT queue_entries.instance_uuid,") and "claims" in each]
     assert len(plans) < 5  # the scheduler's own passes go on
     assert machine.cloud.sql("SELECT count(*) FROM spans") == spans
 
