@@ -189,7 +189,7 @@ def explanations(services: ServicesOf, key: str, context: ContextOf, names: Name
             fault = None
         warnings = [
             *ineffective_spec_warnings(server.flavor.extra_specs),
-            *(problem.message for problem in unattached_devices(conn, services.aliases, server.flavor)),
+            *map(str, unattached_devices(conn, services.aliases, server.flavor)),
         ]
         entry = queue.of_server(conn, server.uuid)
         queued = queue.request(conn, server.uuid) if entry and entry.since and entry.parked else None
