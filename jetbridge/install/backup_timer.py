@@ -15,7 +15,8 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.files.backup_notes import BackupNotes
 from jetbridge.files.textfile import decode
 from jetbridge.install import machine
-from jetbridge.install.plan import CONFIG, UNITS, PlannedFile
+from jetbridge.install.layout import CONFIG, UNITS
+from jetbridge.install.plan import PlannedFile
 from jetbridge.install.shipped import program, unit_argument
 from jetbridge.install.summer_time import with_skipped_nights
 from jetbridge.model.backup import CHECK_DAYS, TIMEOUT_SECONDS

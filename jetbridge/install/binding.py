@@ -21,7 +21,8 @@ from jetbridge.files import textfile
 from jetbridge.findings import ERROR
 from jetbridge.install import bound_offers, machine
 from jetbridge.install.boot_files import IOMMU_ARGUMENT, NVLINK, Binding, BootFiles
-from jetbridge.install.plan import CONFIG, PlannedFile
+from jetbridge.install.layout import CONFIG
+from jetbridge.install.plan import PlannedFile
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.gpu_flavor import HostCards
 from jetbridge.pci.binding import Card, Host, Intent, candidates, choose, refusal

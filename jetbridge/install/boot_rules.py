@@ -9,7 +9,7 @@ from pathlib import Path
 
 from jetbridge.files.atomic import replace_file
 from jetbridge.install import machine
-from jetbridge.install.plan import NETWORK_UNIT, UNITS
+from jetbridge.install.layout import NETWORK_UNIT, UNITS
 from jetbridge.virt.routed.commands import find
 from jetbridge.virt.routed.keeper import Keeper
 from jetbridge.virt.routed.store import FOLDER, RULES_FILE, Store

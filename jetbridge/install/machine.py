@@ -7,7 +7,6 @@ import itertools
 import os
 import pwd
 import re
-import shlex
 import shutil
 import subprocess
 import sys
@@ -22,7 +21,8 @@ from jetbridge.db import flavors as flavor_rows
 from jetbridge.db import routed
 from jetbridge.db.engine import Database
 from jetbridge.errors import JetbridgeError
-from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWORK_UNIT, UNITS, PlannedFile
+from jetbridge.install.layout import CONFIG, HOST_UNIT, NETWORK_UNIT, UNITS, installed_state
+from jetbridge.install.plan import ACCOUNT, PlannedFile
 from jetbridge.install.shipped import DEFAULT_STATE, program
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.gpu_flavor import HostSize
@@ -84,25 +84,6 @@ def obstacles(runs_guests: bool = True) -> Iterator[str]:
             return
     if runs_guests and program().stat().st_uid != 0:
         yield f"the helper would run {program()} as root, but another user owns it. Install Jetbridge as root"
-
-
-def installed_state(root: Path, unit_name: str = "jetbridge.service") -> Path | None:
-    """Return ``--state-dir`` from the systemd unit or from the copy that `jetbridge uninstall` kept, or else None."""
-    state = _unit_option(root, unit_name, "--state-dir")
-    return Path(state) if state else None
-
-
-def installed_port(root: Path) -> str | None:
-    return _unit_option(root, "jetbridge.service", "--port")
-
-
-def _unit_option(root: Path, unit_name: str, flag: str) -> str | None:
-    for folder in (UNITS, KEPT_UNITS):
-        with suppress(OSError, ValueError):
-            unit = (root / folder / unit_name).read_text(encoding="utf-8")
-            if option := re.search(rf"^ExecStart=.* {flag}[ =](.+)", unit, re.MULTILINE):
-                return shlex.split(option[1])[0].replace("%%", "%")
-    return None
 
 
 def state_of_host(root: Path) -> Path:

@@ -15,20 +15,11 @@ from jetbridge.formats.config_lines import VGPU_LINES
 from jetbridge.identity.users import user_line
 from jetbridge.install.bound_offers import bound_lines
 from jetbridge.install.gpus import Gpu
+from jetbridge.install.layout import CLOUDS, CONFIG, HOST_UNIT, KEPT_UNITS, NETWORK_UNIT, UNITS, USERS
 from jetbridge.install.shipped import DEFAULT_STATE, shipped_text
 from jetbridge.model.cloud_entry import cloud_entry
 
 ACCOUNT = "jetbridge"
-CONFIG = Path("etc/jetbridge/jetbridge.conf")
-USERS = CONFIG.with_name("users")
-CLOUDS = CONFIG.with_name("clouds.yaml")
-TLS = CONFIG.with_name("tls")
-KEPT_UNITS = CONFIG.with_name("units")
-"""Where `jetbridge uninstall` leaves the units."""
-STATE = Path("var/lib/jetbridge")
-UNITS = Path("etc/systemd/system")
-HOST_UNIT = "jetbridge-compute.service"
-NETWORK_UNIT = "jetbridge-network.service"
 _NETWORK_PURPOSE = "keeps the guests' firewall rules in place"
 
 _OPTIONS = re.compile(r"(?<= up )--listen \S+ --port \d+")

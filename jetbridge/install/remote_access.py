@@ -22,7 +22,8 @@ from jetbridge.formats.yaml_edit import with_values
 from jetbridge.identity.invitation import authority_pem
 from jetbridge.install import addresses
 from jetbridge.install.addresses import LOOPBACK, ApiAddresses, url_of
-from jetbridge.install.plan import CLOUDS, CONFIG, TLS, UNITS, PlannedFile
+from jetbridge.install.layout import CLOUDS, CONFIG, TLS, UNITS
+from jetbridge.install.plan import PlannedFile
 from jetbridge.service.http import reachable_at
 from jetbridge.tls import certificates
 from jetbridge.tls.certificates import APPLE_MAX_LIFETIME, RENEWAL_PERIOD

@@ -19,13 +19,14 @@ from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.formats.qcow2 import backing_file
 from jetbridge.image import notes
 from jetbridge.image.store import BUILTIN_MARKER
-from jetbridge.install import machine
+from jetbridge.install import layout, machine
 from jetbridge.install.apparmor_rules import CpuMapRule, ImageRules
 from jetbridge.install.backup_timer import BackupTimer
 from jetbridge.install.boot_files import BootFiles
 from jetbridge.install.boot_rules import BootRules
 from jetbridge.install.guests import Guest, find_guests
-from jetbridge.install.plan import ACCOUNT, CONFIG, HOST_UNIT, KEPT_UNITS, NETWORK_UNIT, STATE, UNITS
+from jetbridge.install.layout import CONFIG, HOST_UNIT, KEPT_UNITS, NETWORK_UNIT, STATE, UNITS
+from jetbridge.install.plan import ACCOUNT
 from jetbridge.install.shipped import shipped_files
 from jetbridge.service.statedir import DATABASE_NOTE
 from jetbridge.virt.disks import STORAGE_ID
@@ -67,7 +68,7 @@ class Installation:
     def __init__(self, root: Path) -> None:
         self.root = root
         self.config = root / CONFIG.parent
-        installed, joined = machine.installed_state(root), machine.joined_state(root)
+        installed, joined = layout.installed_state(root), machine.joined_state(root)
         self.state = joined or root / (installed.relative_to("/") if installed else STATE)
         self.is_joined = joined is not None
         self._unit_names = (HOST_UNIT, *UNIT_NAMES) if joined else UNIT_NAMES

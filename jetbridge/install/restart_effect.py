@@ -12,7 +12,7 @@ from jetbridge.db.engine import Database
 from jetbridge.db.users import try_read
 from jetbridge.errors import JetbridgeError
 from jetbridge.install import machine
-from jetbridge.install.plan import CONFIG, HOST_UNIT
+from jetbridge.install.layout import CONFIG, HOST_UNIT
 from jetbridge.model.console import SSH_PORT
 from jetbridge.reasons import counted
 from jetbridge.service import operator_files

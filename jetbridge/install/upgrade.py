@@ -24,7 +24,8 @@ from jetbridge.errors import JetbridgeError
 from jetbridge.files.durable import sync
 from jetbridge.install import machine
 from jetbridge.install.backup_timer import BackupTimer
-from jetbridge.install.plan import CONFIG, NETWORK_UNIT, UNITS, PlannedFile
+from jetbridge.install.layout import CONFIG, NETWORK_UNIT, UNITS
+from jetbridge.install.plan import PlannedFile
 from jetbridge.install.restart_effect import restart_effect
 from jetbridge.install.shipped import adapted_to_state, program, shipped_files, shipped_text
 from jetbridge.install.unit_merge import merge_unit, program_of, with_program

@@ -6,11 +6,13 @@ import json
 import os
 from collections.abc import Mapping
 from pathlib import Path
+from typing import TYPE_CHECKING
 
-from jetbridge.config.loader import read_settings
-from jetbridge.config.settings import Settings
 from jetbridge.errors import JetbridgeError
 from jetbridge.service.statedir import owner_only, writing
+
+if TYPE_CHECKING:
+    from jetbridge.config.settings import Settings
 
 NOTE = "files.json"
 CONFIGURATION = "configuration"
@@ -60,6 +62,10 @@ def config_files(files: Mapping[Path, str]) -> list[Path]:
 
 def settings_in(files: Mapping[Path, str]) -> Settings:
     """Read the configuration files among ``files``. An option that is now invalid keeps its default."""
+    from jetbridge.config.loader import (
+        read_settings,  # `jetbridge user` calls ``recorded`` also without an installation
+    )
+
     return read_settings(config_files(files)).settings
 
 

@@ -7,7 +7,7 @@ import httpx
 import pytest
 import yaml
 
-from jetbridge.install.plan import CLOUDS, TLS
+from jetbridge.install.layout import CLOUDS, TLS
 from tests.clients.tools import Computer
 from tests.system.support.cloud import SHARED_POOL, fleet, gpu, host
 from tests.system.support.installation import installed

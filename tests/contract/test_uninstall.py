@@ -18,7 +18,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.image import notes
 from jetbridge.image.store import BUILTIN_MARKER
-from jetbridge.install.plan import CONFIG, HOST_UNIT, UNITS
+from jetbridge.install.layout import CONFIG, HOST_UNIT, UNITS
 from jetbridge.install.shipped import shipped_text
 from jetbridge.model.disk import ServerNote
 from jetbridge.model.flavor import Flavor

@@ -3,7 +3,7 @@
 import sys
 from pathlib import Path
 
-from jetbridge.install.plan import NETWORK_UNIT
+from jetbridge.install.layout import NETWORK_UNIT
 from lab.private_host import private_host
 
 JETBRIDGE = Path(sys.executable).with_name("jetbridge")

@@ -19,7 +19,7 @@ from pathlib import Path
 
 import pytest
 
-from jetbridge.install.plan import CONFIG
+from jetbridge.install.layout import CONFIG
 from scripts.client_wheels import WINDOWS_WHEELS
 from tests.system.support.cloud import fleet, gpu, host
 from tests.system.support.installation import installed

@@ -51,6 +51,6 @@ def open_users(
 def _has_installation(state_dir: Path | None) -> bool:
     if not has_service():
         return False
-    from jetbridge.cli.machine.local_users import can_read_installation
+    from jetbridge.cli.machine.installed_users import can_read_installation
 
     return can_read_installation(state_dir)

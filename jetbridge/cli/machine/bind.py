@@ -84,7 +84,7 @@ def bind(
 def offer(root: Path, wanted: bool | None, *, may_ask: bool) -> Plan | None:
     """Show the binding as a part of ``init`` or ``join``. Return its plan if --bind or the user's answer asks for it."""
     from jetbridge.install.binding import plan_binding
-    from jetbridge.install.plan import CONFIG
+    from jetbridge.install.layout import CONFIG
 
     if wanted:
         plan = plan_binding(root)
@@ -151,7 +151,7 @@ def _show_cards(plan: Plan) -> None:
 def show_plan(plan: Plan) -> bool:
     """Print each change, and return whether there is one."""
     from jetbridge.install import boot_files
-    from jetbridge.install.plan import CONFIG
+    from jetbridge.install.layout import CONFIG
 
     _show_cards(plan)
     root, boot = plan.root, boot_files.BootFiles(plan.root)
@@ -214,7 +214,7 @@ def print_way_back() -> None:
 
 def _print_next_steps(plan: Plan) -> None:
     from jetbridge.install import machine
-    from jetbridge.install.plan import CONFIG
+    from jetbridge.install.layout import CONFIG
 
     if not plan.chosen:
         typer.echo(f"\nDone. {return_text(plan)} Before that, `jetbridge stop` the servers that have them.")

@@ -166,7 +166,7 @@ def _restart_network_unit(state: Path) -> None:
     """It outlives the service. One of an earlier release loads its own rules again, and leaves guests off a new bridge."""
     from jetbridge.cli.shared.output import note, warn
     from jetbridge.install import machine
-    from jetbridge.install.plan import NETWORK_UNIT
+    from jetbridge.install.layout import NETWORK_UNIT
 
     if not (machine.is_running(NETWORK_UNIT) and state.resolve() == machine.state_of_host(Path("/")).resolve()):
         return

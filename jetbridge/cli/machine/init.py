@@ -24,6 +24,7 @@ from jetbridge.cli.shared.output import note, warn
 from jetbridge.cli.shared.prompts import confirm
 from jetbridge.errors import JetbridgeError
 from jetbridge.files import textfile
+from jetbridge.install import layout
 
 if TYPE_CHECKING:
     from jetbridge.install.binding import Plan
@@ -210,7 +211,7 @@ def warn_of_small_disk(gpus: Sequence[Gpu], state: Path) -> None:
 
 
 def _refuse_new_port(root: Path, port: int) -> None:
-    from jetbridge.install.machine import installed_port
+    from jetbridge.install.layout import installed_port
 
     if (installed := installed_port(root)) not in (None, str(port)):
         raise CliError(
@@ -235,7 +236,7 @@ def _show_plan(
     from jetbridge.install.remote_access import plan_remote_access
 
     # The state folder as the systemd units name it, without the --root prefix.
-    state_in_units = state_dir.resolve() if state_dir else machine.installed_state(root) or SYSTEM / plan.STATE
+    state_in_units = state_dir.resolve() if state_dir else layout.installed_state(root) or SYSTEM / layout.STATE
     state, gpus = root / state_in_units.relative_to(SYSTEM), scan_gpus(root, binding) if runs_guests else ()
     if state_dir:
         machine.check_state(state_in_units, root)
@@ -252,7 +253,7 @@ def _show_plan(
 
         typer.echo(f"restart the service jetbridge. {restart_effect(root)}")
     # Propose GPU flavors only with a new configuration: an existing one may lack their aliases.
-    aliased_gpus = gpus if any(file.path == root / plan.CONFIG for file in files) else ()
+    aliased_gpus = gpus if any(file.path == root / layout.CONFIG for file in files) else ()
     creates_files = bool(_missing(planned, root))
     flavors = _show_flavors(propose_flavors(aliased_gpus, machine.host_size(state)), state) if creates_files else ()
     warn_of_small_disk(gpus, state)
@@ -286,7 +287,7 @@ def _warn_of_consequences(remote: RemoteAccess, state: Path) -> None:
 
 
 def _apply(setup: _Setup) -> None:
-    from jetbridge.install import machine, plan
+    from jetbridge.install import machine
     from jetbridge.install.apparmor_rules import CpuMapRule
 
     account = None
@@ -296,7 +297,7 @@ def _apply(setup: _Setup) -> None:
         machine.create_state(setup.state, setup.flavors, account, setup.subnet)
     for file in setup.new_files:
         machine.write_file(file, account)
-    if setup.root == SYSTEM and any(file.path.name == plan.NETWORK_UNIT for file in setup.new_files):
+    if setup.root == SYSTEM and any(file.path.name == layout.NETWORK_UNIT for file in setup.new_files):
         machine.enable_network_unit()
     if setup.needs_rule:
         CpuMapRule(setup.root).add()
@@ -311,11 +312,10 @@ def _apply(setup: _Setup) -> None:
 
 
 def _print_next_steps(setup: _Setup, port: int) -> None:
-    from jetbridge.install import plan
     from jetbridge.model.gpu_flavor import requested_aliases
 
     root, remote = setup.root, setup.remote
-    start_command = ["jetbridge", "up", f"--config-file={root / plan.CONFIG}", f"--state-dir={setup.state}"]
+    start_command = ["jetbridge", "up", f"--config-file={root / layout.CONFIG}", f"--state-dir={setup.state}"]
     start_command += [f"--port={remote.port}", f"--listen={remote.bind}"] if remote else [f"--port={port}"]
     typer.echo("\nDone. Next:")
     needs_reboot = setup.binding is not None and setup.binding.changes_boot
@@ -323,7 +323,7 @@ def _print_next_steps(setup: _Setup, port: int) -> None:
         typer.echo("  systemctl enable jetbridge\n  reboot")
     elif not setup.needs_restart:
         typer.echo("  " + ("systemctl enable --now jetbridge" if root == SYSTEM else shlex.join(start_command)))
-    typer.echo(f"  export OS_CLIENT_CONFIG_FILE={shlex.quote(str(root / plan.CLOUDS))} OS_CLOUD=jetbridge")
+    typer.echo(f"  export OS_CLIENT_CONFIG_FILE={shlex.quote(str(root / layout.CLOUDS))} OS_CLOUD=jetbridge")
     if not setup.runs_guests:
         typer.echo("  jetbridge hosts token NAME")
     if remote:
@@ -351,7 +351,7 @@ def _print_remote_steps(remote: RemoteAccess) -> None:
 
 def _runs_guests(root: Path, controller_only: bool) -> bool:
     """Return whether this machine will run guests. An existing configuration decides. Refuses a joined host."""
-    from jetbridge.install import machine, plan
+    from jetbridge.install import machine
 
     if machine.joined_state(root):
         raise CliError(
@@ -359,9 +359,9 @@ def _runs_guests(root: Path, controller_only: bool) -> bool:
             " units back. To make it an installation of its own, drain it and run `jetbridge uninstall --purge` first"
         )
     configured = machine.is_controller_only(root)
-    if controller_only and not configured and os.path.lexists(root / plan.CONFIG):
+    if controller_only and not configured and os.path.lexists(root / layout.CONFIG):
         raise CliError(
-            f"nothing was written: init keeps {root / plan.CONFIG}. Move this machine's servers away, and set"
+            f"nothing was written: init keeps {root / layout.CONFIG}. Move this machine's servers away, and set"
             " [hosts]controller_only = true there"
         )
     return not (controller_only or configured)
@@ -394,7 +394,7 @@ def scan_gpus(root: Path, binding: Plan | None) -> Sequence[Gpu]:
 def _warn_of_nvlink(root: Path, binding: Plan | None, functions: Sequence[ScannedFunction], offered: set[str]) -> None:
     """A new configuration has no NVLink options. An existing one is judged with the flavors."""
     from jetbridge.cli.machine.nvlink_steps import find_board
-    from jetbridge.install.plan import CONFIG
+    from jetbridge.install.layout import CONFIG
 
     if os.path.lexists(root / CONFIG):
         return
@@ -420,7 +420,7 @@ def _recorded_nvlinks(root: Path, binding: Plan | None) -> list[list[str]]:
 
 def _missing(planned: Sequence[PlannedFile], root: Path) -> list[PlannedFile]:
     """Return the files to create. Two files hold the admin's password, so neither is created if one exists."""
-    from jetbridge.install.plan import CLOUDS, USERS
+    from jetbridge.install.layout import CLOUDS, USERS
 
     password_files = {root / CLOUDS, root / USERS}
     skipped = password_files if any(map(os.path.lexists, password_files)) else set()
@@ -434,7 +434,7 @@ def show_files(
 
     ``remote`` are the files for remote access (--listen). They replace the ``planned`` files of the same path.
     """
-    from jetbridge.install.plan import CONFIG
+    from jetbridge.install.layout import CONFIG
 
     missing, remote_by_path = {file.path for file in _missing(planned, root)}, {file.path: file for file in remote}
     new, changed = [], []

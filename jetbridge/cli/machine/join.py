@@ -17,6 +17,7 @@ from jetbridge.cli.shared import watch
 from jetbridge.cli.shared.failures import UNREACHABLE, USAGE, CliError
 from jetbridge.cli.shared.output import note, warn
 from jetbridge.cli.shared.prompts import confirm, read_pasted
+from jetbridge.install import layout
 
 if TYPE_CHECKING:
     from jetbridge.hostlink.credentials import Credential, JoinToken
@@ -83,7 +84,7 @@ def join(
             return
         _check_identity(join_token.host, root, state)
         if state_dir:
-            machine.check_state(state_in_units, root, plan.HOST_UNIT)
+            machine.check_state(state_in_units, root, layout.HOST_UNIT)
         binding = bind_command.offer(root, bind, may_ask=not (yes or dry_run))
         gpus = scan_gpus(root, binding)
         files = plan.plan_host_files(root, gpus, kvm=machine.has_kvm(), state=state_in_units)
@@ -120,7 +121,8 @@ def _store_only_credential(token: JoinToken, state: Path, dry_run: bool) -> None
 
 def _show_plan(token: JoinToken, root: Path, state: Path, files: Sequence[PlannedFile], dry_run: bool) -> _Setup:
     from jetbridge.install.apparmor_rules import CpuMapRule
-    from jetbridge.install.plan import ACCOUNT, HOST_UNIT
+    from jetbridge.install.layout import HOST_UNIT
+    from jetbridge.install.plan import ACCOUNT
 
     new_files, _ = show_files(files, (), root)
     rule = CpuMapRule(root)
@@ -178,7 +180,7 @@ def _print_start_command(state: Path) -> None:
 
 def _check_identity(name: str, root: Path, state: Path) -> None:
     """Refuse a machine that is an installation of its own, or that has guests under another host name."""
-    from jetbridge.install.plan import UNITS
+    from jetbridge.install.layout import UNITS
     from jetbridge.service.host_name_file import stored_host_name
 
     if os.path.lexists(root / UNITS / "jetbridge.service"):
@@ -263,7 +265,7 @@ def _start(state: Path, host: str) -> None:
     """Restart the agent, and wait until the host can take servers."""
     from jetbridge.hostlink.wire import NOT_READY_YET
     from jetbridge.install import machine
-    from jetbridge.install.plan import HOST_UNIT
+    from jetbridge.install.layout import HOST_UNIT
     from jetbridge.service.host_process import NOT_RUNNING, link_state, link_state_path
 
     path, link = link_state_path(state, host), NOT_RUNNING

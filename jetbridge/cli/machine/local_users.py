@@ -8,6 +8,7 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 
 from jetbridge.cli.machine.configuration import database_url, settings_of
+from jetbridge.cli.machine.installed_users import SYSTEM_CONFIG, password_file
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.client.clouds import DEFAULT_CLOUD, read_cloud
 from jetbridge.client.locations import state_dir_to_query
@@ -16,18 +17,15 @@ from jetbridge.config.settings import Settings
 from jetbridge.db.engine import Database
 from jetbridge.db.migrations.head import is_at_head
 from jetbridge.errors import InvalidConfiguration
-from jetbridge.identity import editing, overrides, resources
+from jetbridge.identity import editing, overrides
 from jetbridge.identity.directory import UserDirectory, find
 from jetbridge.identity.invitation import invitation_to
 from jetbridge.identity.users import PasswordEntry, read_password_file, require_long_enough
 from jetbridge.identity.views import invitation_view, user_view
-from jetbridge.install.machine import installed_state
-from jetbridge.install.plan import CLOUDS, CONFIG
-from jetbridge.service.operator_files import USERS, recorded, settings_in
+from jetbridge.install.layout import CLOUDS, CONFIG, installed_state
+from jetbridge.service.operator_files import recorded, settings_in
 from jetbridge.views.user_resources import UserResources
 from jetbridge.views.users import InvitedUser, UserView
-
-SYSTEM_CONFIG = Path("/") / CONFIG
 
 
 class LocalUsers:
@@ -110,6 +108,8 @@ class LocalUsers:
             self._database_users.forget(name)
 
     def resources(self, name: str) -> UserResources:
+        from jetbridge.identity import resources  # its queries take long to import
+
         accounts = self._directory().accounts()
         assert self._database is not None
         with self._database.read() as conn:
@@ -129,12 +129,6 @@ class LocalUsers:
         return self._database_users
 
 
-def can_read_installation(state_dir: Path | None) -> bool:
-    if _password_file(recorded(state_dir_to_query(state_dir))):
-        return True
-    return not state_dir and os.access(SYSTEM_CONFIG, os.R_OK)
-
-
 @contextmanager
 def open_local(file: Path | None, config_files: list[Path] | None, state_dir: Path | None) -> Iterator[LocalUsers]:
     if file:
@@ -142,7 +136,7 @@ def open_local(file: Path | None, config_files: list[Path] | None, state_dir: Pa
         return
     state = state_dir_to_query(state_dir)
     files = {} if config_files else recorded(state)
-    if path := _password_file(files):
+    if path := password_file(files):
         settings = settings_in(files)
     else:
         if not (config_files or state_dir) and os.access(SYSTEM_CONFIG, os.R_OK):
@@ -152,7 +146,7 @@ def open_local(file: Path | None, config_files: list[Path] | None, state_dir: Pa
     root = _installation_root(config_files)
     if root and not state_dir and (installed := installed_state(root)):
         state = root / installed.relative_to("/")
-    elif not (state_dir or settings.database_connection or _password_file(recorded(state)) == path.absolute()):
+    elif not (state_dir or settings.database_connection or password_file(recorded(state)) == path.absolute()):
         yield LocalUsers(path)  # the default state folder belongs to another service
         return
     if not (settings.database_connection or (state / "jetbridge.sqlite3").exists()):
@@ -161,10 +155,6 @@ def open_local(file: Path | None, config_files: list[Path] | None, state_dir: Pa
     with closing(Database(database_url(settings, state))) as database:
         url = _local_url(state / "clouds.yaml") or (root and _local_url(root / CLOUDS)) or DEFAULT_URL
         yield LocalUsers(path, settings, database if is_at_head(database) else None, url)
-
-
-def _password_file(files: Mapping[Path, str]) -> Path | None:
-    return next((path for path, purpose in files.items() if purpose == USERS), None)
 
 
 def _configured_password_file(settings: Settings) -> Path:

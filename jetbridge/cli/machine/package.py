@@ -33,7 +33,7 @@ def stop(root: Root = SYSTEM) -> None:
 def configure(root: Root = SYSTEM) -> None:
     """Back up and migrate the embedded database, update the units, and start the services that were running."""
     from jetbridge.install.boot_files import BootFiles
-    from jetbridge.install.plan import NETWORK_UNIT
+    from jetbridge.install.layout import NETWORK_UNIT
     from jetbridge.install.shipped import program
     from jetbridge.install.upgrade import Upgrade
 
@@ -56,7 +56,7 @@ def configure(root: Root = SYSTEM) -> None:
 def remove(root: Root = SYSTEM) -> None:
     """Do what `jetbridge uninstall` does, and stop separate services, whose program is about to go."""
     from jetbridge.install import machine
-    from jetbridge.install.plan import NETWORK_UNIT
+    from jetbridge.install.layout import NETWORK_UNIT
     from jetbridge.install.removal import Installation
     from jetbridge.install.upgrade import RECORD, Upgrade
 

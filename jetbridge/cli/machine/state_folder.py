@@ -10,7 +10,7 @@ from jetbridge.client import locations
 
 def state_dir_to_administer(state_dir: Path | None) -> Path:
     """Like ``state_dir_to_query``. If the user's own folder has no service, return the machine's, if they can write it."""
-    from jetbridge.install.machine import installed_state
+    from jetbridge.install.layout import installed_state
     from jetbridge.service.statedir import DATABASE_NOTE
 
     folder = locations.state_dir_to_query(state_dir)

@@ -100,7 +100,7 @@ def _keep_data(installation: Installation, force: bool, dry_run: bool) -> dict[s
 
 def _show_kept_guests(installation: Installation, guests: list[Guest], owned: Owned, needs_network: bool) -> None:
     """Show what becomes of the servers and their network without the service."""
-    from jetbridge.install.plan import NETWORK_UNIT
+    from jetbridge.install.layout import NETWORK_UNIT
 
     if needs_network:
         typer.echo(f"keep   {NETWORK_UNIT}: it keeps the guests connected and isolated, with their present rules")

@@ -16,7 +16,7 @@ import yaml
 from jetbridge.cli.main import run
 from jetbridge.client.connection import connect
 from jetbridge.client.errors import ClientError
-from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS
+from jetbridge.install.layout import CLOUDS, CONFIG, STATE, TLS
 from tests.servers.certificates import Certificates
 from tests.system.support.clients import openstack_client
 from tests.system.support.cloud import Cloud, fleet, gpu, host

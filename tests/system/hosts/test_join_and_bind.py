@@ -7,7 +7,7 @@ import pytest
 from jetbridge.cli.main import run
 from jetbridge.config.loader import load_settings
 from jetbridge.config.settings import Settings
-from jetbridge.install.plan import CONFIG
+from jetbridge.install.layout import CONFIG
 from tests.system.support.cloud import fleet, host
 from tests.system.support.moves import post
 from tests.unit.install.used_machine import CARD, DEBIAN, DESKTOP, DISPLAY, SOUND, run_boot_script, write

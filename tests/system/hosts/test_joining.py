@@ -20,7 +20,7 @@ from jetbridge.config.loader import load_settings
 from jetbridge.config.settings import Settings
 from jetbridge.hostlink.credentials import JoinToken, new_credential, redeem
 from jetbridge.hostlink.host import host_agent
-from jetbridge.install.plan import CONFIG, HOST_UNIT, STATE, UNITS
+from jetbridge.install.layout import CONFIG, HOST_UNIT, STATE, UNITS
 from jetbridge.service import host_process
 from jetbridge.service.allinone import AllInOne
 from jetbridge.service.host_name_file import store_host_name

@@ -7,7 +7,7 @@ import sys
 from contextlib import contextmanager
 
 from jetbridge.cli.main import run
-from jetbridge.install.plan import STATE
+from jetbridge.install.layout import STATE
 from tests.system.support.cloud import Cloud
 
 ADDRESS = "127.0.0.2"

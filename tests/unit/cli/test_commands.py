@@ -221,6 +221,13 @@ def test_the_cli_imports_no_heavy_modules_at_start() -> None:
     )
 
 
+def test_user_imports_the_database_only_for_this_machines_users_and_never_a_hypervisor() -> None:
+    code = "import sys, jetbridge.cli.admin.user_stores, jetbridge.cli.machine.{}; print(*sys.modules)"
+    remote, local = (set(run_python(code.format(name)).split()) for name in ("installed_users", "local_users"))
+    assert remote.isdisjoint({"sqlalchemy", "oslo_config", "pydantic"})
+    assert local.isdisjoint({"fastapi", "pydantic", "jetbridge.virt.connection"})
+
+
 def test_a_joined_hosts_agent_imports_no_library_of_the_control_plane() -> None:
     """This keeps its memory below half of that of an agent with the database."""
     modules = "cli.main cli.machine.services cli.machine.configuration service.host_process hostlink.host virt.libvirt.connection virt.libvirt.files"

@@ -18,7 +18,7 @@ from jetbridge.diagnose.lint import read_machine
 from jetbridge.diagnose.machine import Hardware
 from jetbridge.findings import ERROR
 from jetbridge.install.boot_files import GRUB, NVLINK, BootFiles
-from jetbridge.install.plan import CONFIG, STATE
+from jetbridge.install.layout import CONFIG, STATE
 from jetbridge.virt.host_boot.script import SCRIPT, UNFINISHED
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.sysfs_documents import pci_documents

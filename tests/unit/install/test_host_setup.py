@@ -6,7 +6,7 @@ import pytest
 
 from jetbridge.cli.main import run
 from jetbridge.errors import JetbridgeError
-from jetbridge.install.plan import STATE, UNITS
+from jetbridge.install.layout import STATE, UNITS
 from jetbridge.install.shipped import shipped_text
 from jetbridge.service.image_folder import require_writable
 from jetbridge.virt.libvirt.files import LocalHostFiles

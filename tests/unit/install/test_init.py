@@ -13,8 +13,9 @@ from jetbridge.cli.main import run
 from jetbridge.config.fleet import load_fleet
 from jetbridge.config.loader import load_settings
 from jetbridge.install.gpus import find_gpus, propose_flavors
+from jetbridge.install.layout import CLOUDS, CONFIG, STATE, USERS
 from jetbridge.install.machine import write_file
-from jetbridge.install.plan import CLOUDS, CONFIG, STATE, USERS, plan_files
+from jetbridge.install.plan import plan_files
 from jetbridge.model.gpu_flavor import HostSize
 from jetbridge.pci.alias import parse_aliases
 from jetbridge.virt.scan import scan

@@ -16,7 +16,7 @@ from jetbridge.config.loader import load_settings
 from jetbridge.diagnose.services import certificate_findings
 from jetbridge.identity import editing
 from jetbridge.install.addresses import resolve_addresses
-from jetbridge.install.plan import CLOUDS, CONFIG, STATE, TLS, USERS
+from jetbridge.install.layout import CLOUDS, CONFIG, STATE, TLS, USERS
 from jetbridge.install.remote_access import UNIT, with_api_options
 from jetbridge.service.addresses import ordered_addresses
 from jetbridge.tls import certificates

@@ -15,7 +15,7 @@ from jetbridge.cli.main import run
 from jetbridge.db.migrations.head import HEAD
 from jetbridge.files.backup_notes import BackupNotes
 from jetbridge.install.backup_timer import BackupTimer, Schedule
-from jetbridge.install.plan import CONFIG, NETWORK_UNIT, STATE, UNITS
+from jetbridge.install.layout import CONFIG, NETWORK_UNIT, STATE, UNITS
 from jetbridge.install.shipped import program, shipped_text
 from jetbridge.install.unit_merge import merge_unit
 from jetbridge.install.upgrade import BACKUPS, POLICY, RECORD, Record

@@ -13,7 +13,7 @@ from jetbridge.diagnose.doctor import examine
 from jetbridge.diagnose.machine import Hardware, Machine
 from jetbridge.diagnose.probe import Probe
 from jetbridge.install.boot_files import BootFiles
-from jetbridge.install.plan import CONFIG
+from jetbridge.install.layout import CONFIG
 from jetbridge.virt.host_boot.script import SCRIPT
 from jetbridge.virt.libvirt.files import LocalHostFiles
 from jetbridge.virt.sysfs_documents import host_documents

@@ -236,7 +236,7 @@ def _retention(schedule: Schedule) -> str:
 def _check_site(site: Site, schedule: Schedule) -> list[str]:
     """Raise ``CliError`` if the schedule cannot work. Return warnings."""
     from jetbridge.cli.machine.backups.local import local_path
-    from jetbridge.install.plan import CLOUDS
+    from jetbridge.install.layout import CLOUDS
     from jetbridge.service.statedir import DATABASE_NOTE
 
     site.timer.require_free_names()

@@ -27,7 +27,7 @@ from jetbridge.client.resources.archives import Download
 from jetbridge.errors import JetbridgeError
 from jetbridge.formats import archive
 from jetbridge.install.backup_timer import BackupTimer, Schedule
-from jetbridge.install.plan import CLOUDS, UNITS
+from jetbridge.install.layout import CLOUDS, UNITS
 from jetbridge.model.backup import RECENT, Kind
 from jetbridge.model.space import size_text
 from jetbridge.reasons import some

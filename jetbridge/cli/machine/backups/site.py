@@ -20,9 +20,9 @@ from jetbridge.client.api import Client
 from jetbridge.client.locations import SYSTEM
 from jetbridge.files import backup_notes
 from jetbridge.files.space import same_file_system
-from jetbridge.install import machine
+from jetbridge.install import layout, machine
 from jetbridge.install.backup_timer import BackupTimer, Schedule, read_password
-from jetbridge.install.plan import CLOUDS
+from jetbridge.install.layout import CLOUDS
 from jetbridge.model.backup import TIMEOUT_SECONDS
 from jetbridge.service import operator_files
 
@@ -125,7 +125,7 @@ def _try_lock(descriptor: int) -> bool:
 
 def known_state(timer: BackupTimer) -> Path | None:
     """Return the state folder that the service's unit names, or else the schedule."""
-    if installed := machine.installed_state(timer.root):
+    if installed := layout.installed_state(timer.root):
         return timer.root / installed.relative_to("/")
     return schedule.state_dir if (schedule := timer.schedule()) else None
 
