@@ -83,12 +83,21 @@ def reserve(
         claims.create(tx.conn, claim, now=host.now(), current=predecessor)
         for driver in host.drivers:
             reservations_by_kind.get(driver.kind, driver.reserve)(tx, claim, fit)
-        if places_server and fit.topology != wanted.spec.numa_topology:
-            servers.set_numa_topology(tx.conn, uuid, fit.topology)
+        if places_server:
+            _describe_new_server(tx.conn, claim)
         in_transaction(tx.conn, fit)
         return claim
 
     return store.locked(host, context, wanted.compute_node_id, write)
+
+
+def _describe_new_server(conn: Connection, claim: Claim) -> None:
+    """Copy to the server what its first claim has besides, or instead of, the whole of its flavor."""
+    spec, uuid = claim.spec, claim.server.uuid
+    if spec.omitted is not None:
+        servers.update(conn, uuid, footprint=spec.footprint)
+    if spec.omitted is not None or claim.topology != spec.numa_topology:
+        servers.set_numa_topology(conn, uuid, claim.topology)
 
 
 def grow(

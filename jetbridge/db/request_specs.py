@@ -71,12 +71,19 @@ def to_json(spec: RequestSpec) -> dict[str, Any]:
         "networks": list(spec.networks),
         "requested_resources": groups_to_json(spec.groups),
         "port_device_profiles": dict(spec.port_profiles),
+        **_rare_fields_to_json(spec),
+    }
+
+
+def _rare_fields_to_json(spec: RequestSpec) -> dict[str, Any]:
+    return {
         **({"omitted": _omitted_to_json(spec.omitted)} if spec.omitted else {}),
         **({"home": spec.home} if spec.home else {}),
         **({"cds": cds_to_json(spec.cds)} if spec.cds.images else {}),
         **({"added_shares": list(spec.added_shares)} if spec.added_shares else {}),
         **({"prefers_uefi": True} if spec.prefers_uefi else {}),
         **({"min_memory_mb": spec.min_memory_mb} if spec.min_memory_mb else {}),
+        **({"is_new": True} if spec.is_new else {}),
         **({"stated_seconds": spec.stated_seconds} if spec.stated_seconds else {}),
     }
 
@@ -105,6 +112,7 @@ def from_json(value: Mapping[str, Any]) -> RequestSpec:
         added_shares=tuple(value.get("added_shares", ())),
         prefers_uefi=bool(value.get("prefers_uefi")),
         min_memory_mb=value.get("min_memory_mb", 0),
+        is_new=bool(value.get("is_new")),
         stated_seconds=value.get("stated_seconds"),
     )
 

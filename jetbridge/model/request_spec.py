@@ -63,6 +63,7 @@ class RequestSpec:
     added_shares: tuple[str, ...] = ()  # those of its shares that were requested after the server's first boot
     prefers_uefi: bool = False  # its build chooses UEFI if the host has it. Cleared once the disk has run
     min_memory_mb: int = 0  # of a start without GPUs: what its images need, even in a small size
+    is_new: bool = False  # only while the scheduler looks for the first host of a server without GPUs
     stated_seconds: int | None = None  # only in a dry run. The duration of a stored request is its server's
 
     def __post_init__(self) -> None:
@@ -78,6 +79,11 @@ class RequestSpec:
     @property
     def footprint(self) -> Footprint:
         return self.omitted.footprint if self.omitted else Footprint.FULL
+
+    @property
+    def starts_without_gpus(self) -> bool:
+        """Whether it boots a server without its GPUs, in a size that the scheduler chooses. A move keeps its size."""
+        return self.footprint is Footprint.WITHOUT_GPUS and (self.home is not None or self.is_new)
 
     @property
     def is_data_only(self) -> bool:

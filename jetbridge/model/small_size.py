@@ -60,7 +60,7 @@ def shrunk(spec: RequestSpec, size: Size) -> RequestSpec:
 def choices(spec: RequestSpec) -> list[RequestSpec]:
     """Return the request in each size that it may take, largest first. Only a start without GPUs has several."""
     found = [spec]
-    if spec.footprint is Footprint.WITHOUT_GPUS and spec.home is not None:
+    if spec.starts_without_gpus:
         for small in (shrunk(spec, size) for size in SMALL_SIZES):
             if is_small(small) and small != found[-1]:
                 found.append(small)

@@ -44,7 +44,6 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.footprint import as_judged
 from jetbridge.model.host_state import HostState
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import Footprint
 from jetbridge.model.server_group import SAME_HOST_HINT
 from jetbridge.model.share import requested_shares
 from jetbridge.model.small_size import device_needs
@@ -117,7 +116,7 @@ def with_constraints(conn: Connection, spec: RequestSpec, settings: Settings) ->
         found = replace(found, origin=origins.of_request(conn, spec))
     if spec.home is not None and spec.force_host is None:
         found = replace(found, home_is_down=not volume_places.is_up(conn, spec.home, settings.service_down_time))
-    if spec.home is not None and spec.footprint is Footprint.WITHOUT_GPUS:
+    if spec.starts_without_gpus:
         offered = flavors.find(conn, is_public=None, include_disabled=False)
         found = replace(found, device_needs=device_needs((*offered, spec.full_flavor)))
     if failed := host_failures.hosts(conn, utcnow()):

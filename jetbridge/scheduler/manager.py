@@ -169,7 +169,16 @@ class SchedulerManager:
         specs = [stored[uuid] for uuid in server_uuids]
         # Record the host of a server that may wait. The rest of a burst then queues, and does not race for its devices.
         may_wait = any(wait_seconds(spec.flavor, spec.hints) for spec in specs[:1])
-        return self._schedule(Request(context, specs, HostLimits(exclude_hosts)), has_promises or may_wait)
+        request = Request(context, specs, HostLimits(exclude_hosts))
+        if any(spec.omitted for spec in specs):
+            request = self._first_boot_without_gpus(request)
+        return self._schedule(request, has_promises or may_wait)
+
+    def _first_boot_without_gpus(self, request: Request) -> Request:
+        """Choose the new server's size, on the hosts where it could later start with its GPUs."""
+        (spec,) = request.specs
+        limits = self._for_later_start(request.limits, spec)
+        return self._sized(replace(request, specs=[replace(spec, is_new=True)], limits=limits))
 
     def handle_select_move(self, context: RequestContext, payload: payloads.SelectMove) -> replies.MoveDestination:
         """Return the selection and the full allocation for a server's new claim. Raises ``NoValidHost``."""
@@ -238,7 +247,7 @@ class SchedulerManager:
         if len(sized) > 1:
             for each in sized:
                 if selections := self._try(each).selections:
-                    if selections[0].host == each.specs[0].home:
+                    if each.specs[0].home in (None, selections[0].host):
                         return each
                     elsewhere = elsewhere or each
         return elsewhere or sized[-1]
@@ -326,8 +335,8 @@ class SchedulerManager:
             for uuid, groups in outcome.verdicts.items():
                 verdicts.store(conn, uuid, request.context.request_id, verdicts.last_attempt(conn, uuid) + 1, groups)
             for spec, selection in new:
-                if spec.groups:
-                    request_specs.save(conn, _with_providers(spec, selection))
+                if spec.groups or spec.is_new:
+                    request_specs.save(conn, _with_providers(replace(spec, is_new=False), selection))
             return consumers.may_keep_allocation(conn, allocated)
 
         orphaned = allocated - self._database.write(store)

@@ -37,6 +37,7 @@ from jetbridge.errors import Conflict, HostNotFound, Invalid, NotFound, PortInUs
 from jetbridge.extra_specs.resolve import guest_settings
 from jetbridge.model.cds import NO_CDS, Cds
 from jetbridge.model.flavor import Flavor
+from jetbridge.model.footprint import reduced
 from jetbridge.model.guests.load import reports_load
 from jetbridge.model.hardware_version import LATEST
 from jetbridge.model.image import Image
@@ -48,7 +49,7 @@ from jetbridge.model.networks.security_group import default_group_id
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import check_reservation_hint
-from jetbridge.model.server import PowerState, Server, TaskState, VmState
+from jetbridge.model.server import Footprint, PowerState, Server, TaskState, VmState
 from jetbridge.model.share import requested_shares
 from jetbridge.model.time_limit import format_duration, stated_seconds
 from jetbridge.model.waiting import WAIT_HINT, check_hint, longest_wait, wait_seconds
@@ -96,6 +97,7 @@ class Plan:
     has_new_efi_loader: bool = False
     job: JobContent | None = None
     stated_seconds: int | None = None
+    without_gpus: bool = False
 
 
 def plan(call: Call, body: CreateServer, grown: Flavor | None = None, unstored: Image | None = None) -> Plan:
@@ -106,6 +108,7 @@ def plan(call: Call, body: CreateServer, grown: Flavor | None = None, unstored: 
     """
     new = body.server
     check_new_server(new, call.version)
+    _check_without_gpus(body)
     hints = body.scheduler_hints()
     destination = _destination(call, new)
     with call.services.database.read() as conn:
@@ -144,7 +147,23 @@ def plan(call: Call, body: CreateServer, grown: Flavor | None = None, unstored: 
         has_new_efi_loader=disks.has_new_efi_loader,
         job=body.job.content() if body.job else None,
         stated_seconds=stated_seconds(body.duration, flavor),
+        without_gpus=body.without_gpus,
     )
+
+
+def _check_without_gpus(body: CreateServer) -> None:
+    if not body.without_gpus:
+        return
+    if body.job is not None:
+        raise Invalid("Invalid jetbridge:job with jetbridge:without_gpus: a job gets the GPUs. Submit it afterwards.")
+    if body.duration is not None:
+        raise Invalid(
+            f"Invalid jetbridge:duration {body.duration!r}: a server without its GPUs has no time limit. Leave it out."
+        )
+    if (count := max(counts(body.server))) > 1:
+        raise Invalid(
+            f"Invalid jetbridge:without_gpus for {count} servers: each gets a size of its own. Create them one by one."
+        )
 
 
 def _check_job(call: Call, new: NewServer, flavor: Flavor, image: Image) -> None:
@@ -232,7 +251,10 @@ def draft(call: Call, planned: Plan, index: int, count: int) -> tuple[Server, Re
         port_profiles=port_profiles(planned.nics),
         cds=planned.cds,
     )
-    return server, assemble(call, base, requests, planned.host_needs, planned.nics)
+    spec = assemble(call, base, requests, planned.host_needs, planned.nics)
+    if planned.without_gpus:
+        spec = replace(reduced(spec, Footprint.WITHOUT_GPUS, ()), min_memory_mb=planned.image.min_ram)
+    return server, spec
 
 
 def _store(call: Call, conn: Connection, planned: Plan, new: Server, spec: RequestSpec) -> Server:

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from ipaddress import IPv4Address, IPv6Address
 from typing import Annotated, Any, Literal
 
-from pydantic import AfterValidator, BeforeValidator, Field, StringConstraints
+from pydantic import AfterValidator, BeforeValidator, Field, StrictBool, StringConstraints
 
 from jetbridge import limits
 from jetbridge.api.compute.job_folders import NewFolder
@@ -255,6 +255,7 @@ class CreateServer(Body):
     old_hints: dict[Text, HintValue] | None = Field(None, alias="os:scheduler_hints")
     job: NewJob | None = Field(None, alias="jetbridge:job")
     duration: Line | None = Field(None, alias="jetbridge:duration")
+    without_gpus: StrictBool = Field(False, alias="jetbridge:without_gpus")
 
     def scheduler_hints(self) -> dict[str, tuple[str, ...]]:
         """Return the merged hints. Raises ``Invalid`` for an unsupported hint."""

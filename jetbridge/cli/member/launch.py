@@ -61,6 +61,7 @@ class _Request(NamedTuple):
     duration: str | None
     shares: list[str] | None
     disk: str | None
+    without_gpus: bool
     folder: JobFolder | None = None
 
 
@@ -92,6 +93,9 @@ def launch(
         ),
     ] = None,
     duration: durations.For = None,
+    without_gpus: Annotated[
+        bool, typer.Option("--without-gpus", help="Boot without the GPU and take no turn, to install and upload first.")
+    ] = False,
     copy: job_copy.Copy = None,
     share: launch_storage.Share = None,
     disk: launch_storage.Disk = None,
@@ -141,6 +145,8 @@ def launch(
 
       jetbridge launch train --gpu A100:2 --jupyter --accept-licence
 
+      jetbridge launch train --without-gpus
+
       jetbridge launch check --for 10m --wait -- nvidia-smi
 
     [bold]Exit codes[/bold]: 0 ready, 1 refused or failed, 2 you must choose, 130 interrupted.
@@ -165,8 +171,10 @@ def launch(
         duration,
         share,
         disk,
+        without_gpus,
     )
     _check(request)
+    _check_without_gpus(request)
     _check_waiting(request, wait=wait, no_wait=no_wait, until_running=until_running)
     request = request._replace(folder=job_copy.pack(copy, command))
     if command:
@@ -228,6 +236,14 @@ def _check(request: _Request) -> None:
         raise CliError("give either --key-name or --key-file", USAGE)
     if request.command:
         job_result.check_command(request.command)
+
+
+def _check_without_gpus(request: _Request) -> None:
+    if request.without_gpus and request.command:
+        run = own_servers.command_for("run", request.name)
+        raise CliError(f"a job gets the GPUs. Launch --without-gpus first, and then use `{run} -- COMMAND`", USAGE)
+    if request.without_gpus and request.duration is not None:
+        raise CliError("a server without its GPUs has no time limit. Give either --for or --without-gpus", USAGE)
 
 
 def _check_waiting(request: _Request, *, wait: bool, no_wait: bool, until_running: bool) -> None:
@@ -298,7 +314,7 @@ def _create(client: Client, choices: Choices, request: _Request) -> ServerView:
     storage = launch_storage.chosen(client, flavor, request.shares, request.disk)
     _warn_of_image(choices, flavor, image, request)
     _warn_of_user_data(request)
-    wait = _wait(client, flavor, image, storage, request)
+    wait = request.queue if request.without_gpus else _wait(client, flavor, image, storage, request)
     _announce(flavor, image, storage, request)
     body = {
         "name": request.name,
@@ -322,6 +338,7 @@ def _create(client: Client, choices: Choices, request: _Request) -> ServerView:
             job=request.command or None,
             job_folder=request.folder,
             duration=request.duration,
+            without_gpus=request.without_gpus,
         )
     if client.servers.ids_named(request.name) != [uuid]:  # the API allows equal names
         remove(client, uuid)
@@ -333,6 +350,10 @@ def _announce(flavor: LaunchFlavor, image: LaunchImage, storage: Storage, reques
     grown = flavor.copy()
     grown["disk_gb"] = storage.disk_gb or flavor["disk_gb"]
     watch.tell(f"Launching {request.name} from the image {image['name'] or image['id']}: {size_of(grown)}.")
+    if request.without_gpus:
+        watch.tell(
+            "It boots without its GPUs, perhaps in a small size. They and their driver come with its first turn."
+        )
     for rule in _rules(flavor, request.duration):
         watch.tell(rule)
 

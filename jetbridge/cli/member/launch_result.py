@@ -38,8 +38,7 @@ def finish(client: Client, uuid: str, *, wait: bool, has_system: bool, as_json: 
         print_json(server)
     else:
         is_ready = state == "ready" or (has_answered and state != "failed")
-        cuda = f", with CUDA {cell(server['cuda_version'])}" if server["cuda_version"] else ""
-        typer.echo(f"Server {cell(name)} {'is ready' if is_ready else 'runs'}{cuda}.")
+        typer.echo(f"Server {cell(name)} {'is ready' if is_ready else 'runs'}{_about_gpus(server)}.")
         _print_next_steps(client, server, log_in)
     if state == "failed":
         raise CliError(cell(server["readiness"]["message"]))
@@ -53,6 +52,12 @@ def finish(client: Client, uuid: str, *, wait: bool, has_system: bool, as_json: 
         raise CliError(f"the server's SSH does not answer: {cell(silence)} `{screen}` shows its screen")
 
 
+def _about_gpus(server: ServerDetail) -> str:
+    if server["footprint"] == "without_gpus":
+        return ", without its GPUs"
+    return f", with CUDA {cell(server['cuda_version'])}" if server["cuda_version"] else ""
+
+
 def _print_next_steps(client: Client, server: ServerDetail, log_in: str) -> None:
     name = server["name"]
     steps = {"Log in": log_in}
@@ -61,6 +66,8 @@ def _print_next_steps(client: Client, server: ServerDetail, log_in: str) -> None
         steps["Jupyter"] = own_servers.command_for("jupyter", name)
     if install := server["pytorch_install"]:
         steps["PyTorch"] = f"{cell(install)}  # in the server"
+    if server["footprint"] == "without_gpus":
+        steps["Run"] = f"{own_servers.command_for('run', name)} -- COMMAND  # with its GPUs, at its turn"
     steps["Stop"] = own_servers.command_for("stop", name)
     for label, command in steps.items():
         typer.echo(f"  {label + ':':9}{command}")

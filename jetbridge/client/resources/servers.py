@@ -79,19 +79,21 @@ class Servers(Resource):
         image: str,
         queue: str | None = None,
         duration: str | None = None,
+        without_gpus: bool = False,
         **fields: Any,
     ) -> str:
         """Request a server on the project's network, and return its ID. The flavor and image are names or IDs.
 
         ``queue`` is how long it may wait for a busy GPU, such as "2h", and ``duration`` how long its first turn lasts.
-        ``fields`` go to ``create``.
+        With ``without_gpus``, it boots at once and takes no turn. ``fields`` go to ``create``.
         """
         found = Flavors(self._session).find(flavor)
         if found is None:
             raise ClientError(f"there is no flavor {flavor}. `jetbridge capacity` lists the flavors", NOT_FOUND)
         image_id = Images(self._session).id_of(image)
         server = {"name": name, "flavorRef": found["id"], "imageRef": image_id, "networks": "auto", **fields}
-        return self.create(server, hints=None if queue is None else {"wait": queue}, duration=duration)
+        hints = None if queue is None else {"wait": queue}
+        return self.create(server, hints=hints, duration=duration, without_gpus=without_gpus)
 
     # These wait. After ``timeout`` seconds they raise ``WaitTimeout``, and the request stays.
 
@@ -200,6 +202,7 @@ class Servers(Resource):
         job: Sequence[str] | None = None,
         job_folder: JobFolder | None = None,
         duration: str | None = None,
+        without_gpus: bool = False,
     ) -> str:
         """Request a server, and return its ID. ``server`` has the Compute API's fields, and ``job`` is a command."""
         body: dict[str, Any] = {"server": server, "os:scheduler_hints": hints} if hints else {"server": server}
@@ -208,6 +211,8 @@ class Servers(Resource):
             body["jetbridge:job"], query = job_request(job, job_folder)
         if duration is not None:
             body["jetbridge:duration"] = duration
+        if without_gpus:
+            body["jetbridge:without_gpus"] = True
         try:
             return str(self._session.post(f"{COMPUTE}/servers", body, version=version, query=query)["server"]["id"])
         except AcceptedWithoutReply as accepted:

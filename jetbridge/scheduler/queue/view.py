@@ -59,7 +59,7 @@ class RequestKind(NamedTuple):
             affinity=group.uuid if group and group.policy is GroupPolicy.AFFINITY else None,
             home=spec.home,
             failed_hosts=spec.constraints.failed_hosts,
-            without_gpus=spec.home is not None and spec.footprint is Footprint.WITHOUT_GPUS,
+            without_gpus=spec.starts_without_gpus,
             unplaced_members=unplaced,
         )
         return cls(spec, template, refusal)

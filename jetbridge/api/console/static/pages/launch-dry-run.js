@@ -10,7 +10,7 @@ import { fill } from "../lib/dom.js";
 import { VOLUME } from "./launch-storage.js";
 
 const MAX_HOSTS = 8;
-const DECISIVE = "[name=flavor], [name=image], [name=count], [name=wait], [name=duration]";
+const DECISIVE = "[name=flavor], [name=image], [name=count], [name=wait], [name=duration], [name=without_gpus]";
 
 /**
  * Has the API check the wait and the duration, and shows the field that it refuses. This comes before a new key pair.
@@ -45,12 +45,16 @@ export function dryRun(form, signal) {
       wait: wait?.trim(),
     });
     const asksToWait = wait ? wait !== "0" : dry_run.waits;
-    return { ...dry_run, willWait: !dry_run.fits && dry_run.max_wait_seconds > 0 && asksToWait };
+    const withoutGpus = Boolean(values.without_gpus);
+    const willWait = !withoutGpus && !dry_run.fits && dry_run.max_wait_seconds > 0 && asksToWait;
+    return { ...dry_run, willWait, withoutGpus };
   }
   /** @param {Awaited<ReturnType<typeof load>> | ReturnType<typeof refusedField>} result */
   function render(result) {
     if ("refusal" in result) return notice("warn", "Check the form", result.refusal);
     for (const each of form.querySelectorAll("[type=submit]")) fill(each, result.willWait ? "Join queue" : "Launch");
+    if (result.withoutGpus)
+      return notice("info", "The server boots without its GPUs.", "They and their driver come with its first turn.");
     return result.fits ? fitNotice(result) : shortageNotice(result, result.willWait);
   }
   const result = live(

@@ -2,7 +2,7 @@
 
 import { durationField, statedIn } from "../components/durations.js";
 import { fitBadge, flavorLimits, flavorSummary, loadCapacity, noFlavors } from "../components/flavors.js";
-import { field, form, number, options, shownFor } from "../components/forms.js";
+import { checkbox, field, form, number, options, shownFor } from "../components/forms.js";
 import { addImageButton, imageChoices, loadImages } from "../components/images.js";
 import { loadKeys } from "../components/keys.js";
 import { live } from "../components/live.js";
@@ -135,6 +135,7 @@ function launchForm({ query, signal }, [offered, images, recipes, keys, storage,
       !hasNewSecret && h("div", "columns", login.fields),
       h("div", "columns", durationField(), field("Wait for busy GPUs (optional)", wait, waitHelp)),
       commandField("Job (optional)", false),
+      checkbox("without_gpus", "Boot without the GPUs and take no turn, to install and upload first"),
       storageFields(storage, images),
       field("Network", network),
       routed &&
@@ -204,6 +205,7 @@ async function launch(values, keyName) {
     "os:scheduler_hints": { ...hints, wait: wait?.trim() || undefined },
     "jetbridge:job": command ? jobRequest(command) : undefined,
     "jetbridge:duration": statedIn(values),
+    "jetbridge:without_gpus": values.without_gpus ? true : undefined,
   });
   keepPassword(server.id, password);
   if (Number(count) > 1) {
