@@ -8,6 +8,7 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
+from typing import NamedTuple
 
 from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.accelerator.client import AcceleratorClient
@@ -24,6 +25,7 @@ from jetbridge.model.claim import Claim
 from jetbridge.model.context import RequestContext
 from jetbridge.model.events import HopKind
 from jetbridge.model.guests.recipe_report import RecipeReport
+from jetbridge.model.server import Server
 from jetbridge.network.embedded import EmbeddedPorts
 from jetbridge.network.ports import Ports
 from jetbridge.placement.client import PlacementClient
@@ -39,6 +41,13 @@ from jetbridge.virt.switch import Switch
 from jetbridge.virt.volumes import VolumeEntry
 
 
+class JobSight(NamedTuple):
+    """A server with a job, and the stamp of its console log. Without a stamp, the job is checked each time."""
+
+    server: Server
+    log_stamp: str | None
+
+
 @dataclass(frozen=True)
 class AgentHost:
     """One host and the dependencies of its agent.
@@ -51,6 +60,7 @@ class AgentHost:
     - ``unwritten_cleanings`` has the finished cleanings whose result could not be written to the database.
     - ``checked_volumes`` has the volume files that matched their row, with the time of that row's last change.
     - ``read_consoles`` has, by server, the stamp of its console log at the last reading, and the resulting report.
+    - ``job_sights`` has, by server, what was known before the last check of its job.
     - ``stopping`` is set when the process stops or a joined host's link is lost, so that long work ends.
     """
 
@@ -84,6 +94,7 @@ class AgentHost:
     follow_ups: set[FollowUp] = field(default_factory=set)  # requested by drivers, run by the agent
     checked_volumes: dict[VolumeEntry, datetime | None] = field(default_factory=dict)
     read_consoles: dict[str, tuple[str, RecipeReport | None]] = field(default_factory=dict)
+    job_sights: dict[str, JobSight] = field(default_factory=dict)
     cleaner: Cleaner = field(default_factory=Cleaner)
     fabric_manager: FabricManager | None = None
     switch: Switch | None = None  # None: the host is simulated, or the agent cannot get root

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import replace
 from functools import partial
 
-from jetbridge.compute import store
+from jetbridge.compute import quiet_jobs, store
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.host import AgentHost, log_fields
 from jetbridge.db import jobs, operations, request_specs, servers
@@ -105,15 +105,16 @@ def after_panic(host: AgentHost, server: Server) -> None:
 def check(host: AgentHost, placed: Iterable[Server]) -> bool:
     """Record the guests' reports, and release the servers whose jobs have ended. Return whether any must be watched."""
     watched = [each for each in placed if must_be_watched(each)]
-    for server in watched:
-        if server.task_state is not None:
-            continue
+    for server, sight in quiet_jobs.changed(host, watched):
         try:
             with host.locks.try_hold(server.uuid) as free:
-                release = _check(host, server.uuid) if free else None
+                if not free:
+                    continue
+                release = _check(host, server.uuid)
         except JetbridgeError as error:
             _warn(server, error)
             continue
+        host.job_sights[server.uuid] = sight
         if release is not None:
             workflows.announce(host.bus, release.fields.caller, release, host.source)
     return any(each.task_state is not TaskState.DELETING for each in watched)

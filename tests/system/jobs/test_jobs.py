@@ -2,9 +2,11 @@
 
 import base64
 import shutil
+import threading
 
 import pytest
 
+from jetbridge.compute import jobs, store
 from jetbridge.db.tables import metadata
 from jetbridge.virt.in_guest.recipe_script import job_on
 from tests.system.support import recipes
@@ -37,6 +39,27 @@ def site(shared):
 def refused(response):
     [error] = response.json().values()
     return response.status_code, error["message"]
+
+
+def test_a_running_job_is_checked_only_after_its_guest_has_printed_or_stopped(site):
+    server = site.sleeping(GPU)
+    agent, domain, threads = site.cloud.agent("h1").host, site.view(server)["domain"], []
+
+    def is_checked():
+        """A check begins with a statement, and only then asks the hypervisor and reads the log."""
+        placed = [store.server(agent, server)]
+        threads.clear()
+        with agent.database.statement_hook(lambda statement: threads.append(threading.current_thread())):
+            assert jobs.check(agent, placed)
+        return threading.current_thread() in threads
+
+    site.cloud.until(lambda: not is_checked() and server in agent.job_sights, "the job is left alone")
+    assert not any(is_checked() for _ in range(5))
+    sight = agent.job_sights[server]
+    site.cloud.hypervisor("h1").guest_prints(domain, "epoch 1\n")
+    site.cloud.until(lambda: is_checked() or agent.job_sights[server] != sight, "the job is checked again")
+    site.cloud.hypervisor("h1").guest_poweroff(domain)
+    assert site.outcome(server)[0] == "interrupted"
 
 
 def test_three_members_queue_jobs_for_one_gpu_and_read_their_results_while_stopped(site):
