@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import logging
+import sys
 from collections.abc import Collection, Mapping
-from importlib.metadata import entry_points
+from functools import cache
+from importlib.metadata import EntryPoints, entry_points
 
 from jetbridge.config.settings import Settings
 from jetbridge.errors import InvalidConfiguration
@@ -70,7 +72,7 @@ _FILTERS_BY_PROPERTY = {
 def installed_filters() -> dict[str, FilterFactory]:
     """Return the filters that installed packages provide. Raises ``InvalidConfiguration`` if one cannot be imported."""
     found = {}
-    for entry in entry_points(group=ENTRY_POINTS):
+    for entry in _entry_points(tuple(sys.path)):
         try:
             found[entry.name] = entry.load()
         except Exception as error:
@@ -78,6 +80,12 @@ def installed_filters() -> dict[str, FilterFactory]:
                 reason=f"the filter {entry.name} ({entry.value}) can't be loaded: {error}; repair or remove its package"
             ) from error
     return found
+
+
+@cache
+def _entry_points(path: tuple[str, ...]) -> EntryPoints:
+    """Search once for each import path, because a search reads the metadata of every installed package."""
+    return entry_points(group=ENTRY_POINTS)
 
 
 def unknown_filters(settings: Settings) -> list[str]:
