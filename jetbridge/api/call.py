@@ -17,6 +17,7 @@ from jetbridge.errors import Invalid
 from jetbridge.identity.authenticator import Authenticator
 from jetbridge.model.context import RequestContext
 from jetbridge.policy import engine as policy_engine
+from jetbridge.rpc.replies import MoveCheck
 
 
 @dataclass(frozen=True)
@@ -34,6 +35,8 @@ class Call:
     """Raises ``Unauthorized`` if the caller's access has ended since the request began."""
     caller: RequestContext | None = None
     """The admin's own context, while ``context`` is that of the project for which the admin acts."""
+    shown_checks: dict[str, MoveCheck] | None = None
+    """The scheduler's answers by question, in a request that tries actions only to show their outcome."""
 
     def at_least(self, minor: int) -> bool:
         return self.version.minor >= minor

@@ -130,6 +130,7 @@ _LISTING = (
     .order_by(_t.since, _t.operation_id)
 )
 _LISTING_OF_SERVERS = LookupQuery(_LISTING, _t.instance_uuid)
+_MAY_BE_MOVING = _LISTING.where(one_of(_b.step, STEPS_BEFORE_DEVICES))
 _HAS_NO_TURN = (_b.state == "waiting") | (_t.since.is_not(None) & _t.compute_node_id.is_(None))
 _WAITING = sa.select(_t.instance_uuid).where(_IS_ACTIVE, _HAS_NO_TURN)
 _WAITING_AMONG = LookupQuery(_WAITING, _t.instance_uuid)
@@ -220,6 +221,11 @@ def purge(conn: Connection) -> None:
 def listing(conn: Connection, project_id: str | None = None) -> list[QueuedRequest]:
     """Return the requests in the queue, oldest first."""
     return _listed(conn.execute(_LISTING if project_id is None else _LISTING.where(_t.project_id == project_id)))
+
+
+def moving(conn: Connection) -> list[QueuedRequest]:
+    """Return the requests whose server's disks are being copied to another host."""
+    return [request for request in _listed(conn.execute(_MAY_BE_MOVING)) if request.moving_to]
 
 
 def waiting_among(conn: Connection, server_uuids: Sequence[str]) -> set[str]:

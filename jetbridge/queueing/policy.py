@@ -1,7 +1,7 @@
 """The entry points of the policy: when waiting requests start, and where others may start without delaying them.
 
-Each one runs a ``Planner`` on a ``State`` and reads its answer from the result. Nothing is kept between two calls. The
-package's docstring defines the terms.
+Each one runs a ``Planner`` on a ``State`` and reads its answer from the result. Only a ``PlannedState`` keeps
+anything between two calls. The package's docstring defines the terms.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Admission, Cause, Plan, Wait
 from jetbridge.queueing.durations import delays_undated, longest_that_starts
 from jetbridge.queueing.entries import UNDATED
+from jetbridge.queueing.planned_state import PlannedState
 from jetbridge.queueing.planner import Obstacles, Planner
 from jetbridge.queueing.protection import overtaken_requests
 from jetbridge.queueing.slots import usable_from
@@ -84,6 +85,13 @@ def can_ever_fit(state: State, request: Request) -> bool:
 
 def _after_the_queue(state: State, request: Request) -> Planner:
     """Plan the waiting requests that come before one that does not wait."""
+    if not isinstance(state, PlannedState):
+        return _plan_before(state, request)
+    own_place = next((each.server for each in state.waiting if each.server == request.server), None)
+    return state.planner((own_place, request.preemptible), lambda: _plan_before(state, request))
+
+
+def _plan_before(state: State, request: Request) -> Planner:
     ahead = [each for each in state.waiting if each.server != request.server]
     planner = Planner(state)
     if request.preemptible:

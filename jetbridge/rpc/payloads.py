@@ -29,8 +29,16 @@ class SelectDestinations(Servers):
     exclude_hosts: NotRequired[list[str]]
 
 
+class QueueQuestion(TypedDict):
+    shared: NotRequired[bool]  # the answer is only shown, so its work is kept until the queue's state changes
+
+
 class RequestSpecs(TypedDict):
     specs: list[Any]  # from db.request_specs.to_json
+
+
+class CountServers(RequestSpecs, QueueQuestion):
+    pass
 
 
 class PlanDrain(RequestSpecs):
@@ -204,7 +212,7 @@ class SetOwnLimit(OneServer):
     seconds: int | None
 
 
-class CheckMove(OneServer):
+class CheckMove(OneServer, QueueQuestion):
     spec: dict[str, Any]
     exclude_hosts: list[str]
     may_wait: bool  # the workflow can join the queue
@@ -231,12 +239,6 @@ class CheckRequest(OneServer):
 class Freed(TypedDict):
     released: list[str]  # server UUIDs
     shelved: list[str]
-
-
-class QueueQuestion(TypedDict):
-    shared: NotRequired[
-        bool
-    ]  # it is for a view that clients poll, so the answer is kept until the queue's state changes
 
 
 class TryRemedies(QueueQuestion):
@@ -269,20 +271,20 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
     "scheduler": {
         "select_destinations": Method(SelectDestinations, replies.Destinations),
         "select_move": Method(SelectMove, replies.MoveDestination),
-        "check_move": Method(CheckMove, replies.MoveCheck, (2, 0)),
+        "check_move": Method(CheckMove, replies.MoveCheck, (2, 1)),
         "try_remedies": Method(TryRemedies, replies.Remedies, (2, 0)),
         "find_shortages": Method(FindShortages, replies.Shortages, (1, 1)),
         "find_free_devices": Method(QueueQuestion, replies.FreeDevicesBesideWaiters),
         "dry_run": Method(DryRunRequest, replies.DryRun),
         "plan_drain": Method(PlanDrain, replies.DrainPlan),
-        "count_capacity": Method(RequestSpecs, replies.Capacity),
+        "count_capacity": Method(CountServers, replies.Capacity, (1, 1)),
         "check_image": Method(CheckImage, replies.ImageRefusals),
         "serve_queue": Method(Empty),
         "forecast_queue": Method(Servers, replies.QueueForecast, (2, 0)),
         "reserve": Method(Reserve, replies.Grant, version=(1, 1)),
-        "count_reservable": Method(RequestSpecs, replies.Capacity),
+        "count_reservable": Method(CountServers, replies.Capacity, (1, 1)),
         "change_reservation": Method(ChangeReservation, replies.Change),
-        "review_reservations": Method(Empty),
+        "review_reservations": Method(QueueQuestion, version=(1, 1)),
         "promised_disk": Method(PromisedDisk, replies.PromisedDisk),
         "check_devices": Method(CheckDevices, replies.BrokenPromise),
         "check_request": Method(CheckRequest, replies.BrokenPromise),

@@ -12,7 +12,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from random import Random
-from typing import Any
+from typing import Any, cast
 from uuid import uuid4
 
 from jetbridge.config.settings import Settings
@@ -113,6 +113,8 @@ class SchedulerManager:
         self._admissions = Admissions(database, settings, self._reader)
         self.queue = QueueService(database, settings, self._reader)
         self._forecast = SharedForecast(self._reader)
+        self._try_remedies = self._forecast.sharing(partial(try_remedies, self._reader))
+        self._find_shortages = self._forecast.sharing(partial(find_shortages, self._reader))
         self._reservations = Reservations(database, settings, self._reader)
         self.queue.on_pass.append(self._reservations.review_once_hosts_can_be_back)
         self._growth = GrowthChecks(database, self._reader)
@@ -123,23 +125,24 @@ class SchedulerManager:
 
     def handlers(self) -> Mapping[str, Handler]:
         """Return the handlers for ``Bus.serve("scheduler", ...)``."""
+        on_one_state = self._reader.on_one_state
         return {
             "select_destinations": self.handle_select_destinations,
             "select_move": self.handle_select_move,
-            "check_move": self.handle_check_move,
-            "try_remedies": self._forecast.sharing(partial(try_remedies, self._reader)),
-            "find_shortages": self._forecast.sharing(partial(find_shortages, self._reader)),
+            "check_move": on_one_state(self.handle_check_move),
+            "try_remedies": on_one_state(self._try_remedies),
+            "find_shortages": on_one_state(self._find_shortages),
             "find_free_devices": self._forecast.sharing(partial(find_free_devices, self._reader)),
             "check_image": self.handle_check_image,
             "describe_filters": self.handle_describe_filters,
-            "dry_run": self.handle_dry_run,
-            "plan_drain": self.handle_plan_drain,
+            "dry_run": on_one_state(self.handle_dry_run),
+            "plan_drain": on_one_state(self.handle_plan_drain),
             "serve_queue": lambda context, payload: self.queue.wake(),
             "forecast_queue": self._forecast.handle_forecast,
             "reserve": self._reservations.handle_reserve,
-            "count_reservable": self._reservations.handle_count,
+            "count_reservable": on_one_state(self._reservations.handle_count),
             "change_reservation": self._reservations.handle_change,
-            "review_reservations": self._reservations.handle_review,
+            "review_reservations": on_one_state(self._reservations.handle_review),
             "promised_disk": self._growth.handle_promised_disk,
             "check_devices": self._growth.handle_check_devices,
             "check_request": self._growth.handle_check_request,
@@ -147,7 +150,7 @@ class SchedulerManager:
             "extend_time_limit": partial(extensions.extend, self._reader),
             "drop_duration": partial(extensions.drop_duration, self._reader),
             "set_own_limit": partial(extensions.set_own_limit, self._reader),
-            "count_capacity": self.handle_count_capacity,
+            "count_capacity": on_one_state(self.handle_count_capacity),
         }
 
     # --- boots and moves ---
@@ -226,11 +229,15 @@ class SchedulerManager:
     def _advice(
         self, context: RequestContext, payload: payloads.CheckMove, rules: list[str], alternatives: list[str]
     ) -> replies.RefusalAdvice:
-        spec, excluded = payload["spec"], payload["exclude_hosts"]
+        spec, question = (
+            payload["spec"],
+            {"exclude_hosts": payload["exclude_hosts"], "shared": payload.get("shared", False)},
+        )
         with self._database.read() as conn:
             trials = competitors.trials(context, competitors.find(conn, context, request_specs.from_json(spec), rules))
-        remedies = try_remedies(self._reader, context, {"spec": spec, "exclude_hosts": excluded, "trials": trials})
-        (shortage,) = find_shortages(self._reader, context, {"specs": [spec], "exclude_hosts": excluded})["shortages"]
+        remedies = cast(replies.Remedies, self._try_remedies(context, {**question, "spec": spec, "trials": trials}))
+        shortages = cast(replies.Shortages, self._find_shortages(context, {**question, "specs": [spec]}))
+        (shortage,) = shortages["shortages"]
         return {"rules": rules, "shortage": shortage, "remedies": remedies, "alternatives": alternatives}
 
     def _try(self, request: Request) -> Outcome:
@@ -382,7 +389,7 @@ class SchedulerManager:
         )
         return {"moves": [{"server": server, "destination": host, "reason": reason} for server, host, reason in moves]}
 
-    def handle_count_capacity(self, context: RequestContext, payload: payloads.RequestSpecs) -> replies.Capacity:
+    def handle_count_capacity(self, context: RequestContext, payload: payloads.CountServers) -> replies.Capacity:
         """Return how many more servers fit for each request spec, and the reason if none does."""
         specs = self._prepare_query(payload["specs"])
         counts = self._capacity.count(context, self._snapshot.hosts(), specs, self._admissions.guard(specs))

@@ -17,6 +17,7 @@ from jetbridge.api.call import Call
 from jetbridge.api.jetbridge.device_names import DeviceNames
 from jetbridge.api.readers import reader_of
 from jetbridge.db import request_specs
+from jetbridge.db.codec import canonical
 from jetbridge.errors import Conflict, JetbridgeError
 from jetbridge.model import states
 from jetbridge.model.mobility import STAY_KEY, asks_to_stay
@@ -168,6 +169,14 @@ def require_fit(
 def _check(call: Call, server: Server, action: Action, spec: RequestSpec, **question: Any) -> MoveCheck:
     excluded = [server.host] if server.host and not action.workflow.may_stay else []
     payload = {"server_uuid": server.uuid, "spec": request_specs.to_json(spec), "exclude_hosts": excluded, **question}
+    if call.shown_checks is None:
+        return _ask(call, server, payload)
+    if (key := canonical(payload)) not in call.shown_checks:  # a start and a hard reboot ask the same
+        call.shown_checks[key] = _ask(call, server, {**payload, "shared": True})
+    return call.shown_checks[key]
+
+
+def _ask(call: Call, server: Server, payload: Mapping[str, Any]) -> MoveCheck:
     try:
         return cast(MoveCheck, call.services.bus.call(call.context, "scheduler", "check_move", payload, source=SOURCE))
     except JetbridgeError as error:

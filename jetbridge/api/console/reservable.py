@@ -28,7 +28,7 @@ def reservable_flavors(call: Call) -> list[ReservableFlavor]:
             spec = request_for(call, flavor)
             if names.of_spec(spec) and not is_preemptible(flavor):
                 specs.append(spec)
-    payload = {"specs": [request_specs.to_json(spec) for spec in specs]}
+    payload = {"specs": [request_specs.to_json(spec) for spec in specs], "shared": True}
     counts = services.bus.call(context, "scheduler", "count_reservable", payload, source="api")["capacity"]
     # What counts against a quota today may have ended by the reservation's start.
     limits = [replace(allowance, used=0) for allowance in headroom.allowances]

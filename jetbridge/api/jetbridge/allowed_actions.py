@@ -6,6 +6,7 @@ An action that takes a flavor or an image is offered if the server admits it; it
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 
 from fastapi import APIRouter
 
@@ -90,6 +91,7 @@ def allowed_actions(server_id: str, call: ComputeCall) -> AllowedActions:
         server = find(call, server_id, conn)
         facts = admission.load(conn, server, call.services.settings.service_down_time)
     caller, withheld, lacking = admission.caller_of(call.context, server), {}, []
+    call = replace(call, shown_checks={})
     can_wait = {}
     listed = [name for name, action in ACTIONS.items() if action.listed]
     for name in listed:

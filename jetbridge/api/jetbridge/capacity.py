@@ -45,7 +45,7 @@ def capacity(call: ComputeCall) -> CapacityList:
         visible = flavors.find(conn, is_public=None, project_id=project, include_disabled=False)
         headroom = call.services.quotas.headroom(conn, call.context.project, call.context.user)
         names, gpu_ids = DeviceNames.read(conn), gpu_models(conn)
-        moving = [requested_devices(each.spec) for each in queue.listing(conn) if each.moving_to]
+        moving = [requested_devices(each.spec) for each in queue.moving(conn)]
     views: dict[str, FlavorCapacity] = {}
     specs = []
     for flavor in sorted(visible, key=lambda flavor: flavor.name):
@@ -77,7 +77,7 @@ def capacity(call: ComputeCall) -> CapacityList:
             specs.append(request_for(call, flavor))
         except JetbridgeError as error:
             views[flavor.flavorid]["reason"] = error.message
-    payload = {"specs": [request_specs.to_json(spec) for spec in specs]}
+    payload = {"specs": [request_specs.to_json(spec) for spec in specs], "shared": True}
     counted = call.services.bus.call(call.context, "scheduler", "count_capacity", payload, source="api")
     with call.services.database.read() as conn:
         read = reader_of(conn, call.context).read

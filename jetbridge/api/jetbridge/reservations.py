@@ -174,7 +174,7 @@ def _review(call: Call) -> None:
             return
     with suppress(JetbridgeError):
         call.services.bus.call(
-            call.context, "scheduler", "review_reservations", {}, source="api", timeout=REVIEW_SECONDS
+            call.context, "scheduler", "review_reservations", {"shared": True}, source="api", timeout=REVIEW_SECONDS
         )
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import NamedTuple
 
 from jetbridge.model.capacity import disk_gb
@@ -22,8 +23,12 @@ from jetbridge.reasons import Reason
 from jetbridge.scheduler.consume import consumed, predict_fit
 from jetbridge.scheduler.select import SelectionOptions
 
-MAX_CACHED = 2000
-"""The number of states kept for one host. Each takes about a kilobyte."""
+MAX_CACHED = 30_000
+"""The number of states kept for one host. Each takes about a kilobyte, and most hosts have a few dozen.
+
+A plan tries each kind of waiting request before each reservation of a host: 70 kinds and 20 reservations make 5,000
+states. If those of one plan do not fit, each plan runs the filters anew, at twelve times the cost.
+"""
 
 NO_DEVICES = "its devices are not free together"
 _FREE_DRIVES = "free drives"
@@ -173,8 +178,12 @@ class HostOccupancy:
             return candidate, arrival.server
         if (copy := self._tenants.get(name := spare_name(str(arrival.server)))) is not None and copy.is_released:
             return candidate, name  # its disks are on their way here
-        flavor, tenants = _flavor_of(candidate.spec), self._tenants.items() if candidate.restarts else ()
-        return candidate, next((name for name, each in tenants if each.is_released and each.flavor == flavor), None)
+        return candidate, self._first_released.get(_flavor_of(candidate.spec)) if candidate.restarts else None
+
+    @cached_property
+    def _first_released(self) -> dict[tuple[str, str] | None, str]:
+        """The name of the first released tenant of each project's flavor."""
+        return {tenant.flavor: name for name, tenant in reversed(list(self._tenants.items())) if tenant.is_released}
 
     def _remember(
         self, key: Hashable, answer: HostOccupancy | tuple[HostOccupancy, str] | str

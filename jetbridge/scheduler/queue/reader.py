@@ -8,7 +8,7 @@ from __future__ import annotations
 import threading
 from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import TypeVar
 
@@ -20,13 +20,16 @@ from jetbridge.db.engine import Database
 from jetbridge.db.queue import Entry
 from jetbridge.db.servers import awaiting_claim, get_many
 from jetbridge.model.claim import Role
+from jetbridge.model.context import RequestContext
 from jetbridge.model.host_search import HostFailure
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.reservation import Reservation as StoredReservation
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.server_group import GroupPolicy
 from jetbridge.model.workflow import MOVE_AND_START, kinds_with
-from jetbridge.queueing.state import Request, Reservation, Rules, State
+from jetbridge.queueing.planned_state import PlannedState
+from jetbridge.queueing.state import REVIEW_SECONDS, Request, Reservation, Rules, State
+from jetbridge.rpc.bus import Handler, Payload
 from jetbridge.scheduler.coordinator import with_constraints
 from jetbridge.scheduler.fleet import Fleet
 from jetbridge.scheduler.queue.hosts import HostModel, read_host
@@ -46,6 +49,22 @@ REFUSAL_PERIOD = timedelta(minutes=1)
 ESTIMATE_PERIOD = timedelta(minutes=1)
 """How long the estimates of a server's copy are cached."""
 
+KEPT_PERIOD = timedelta(seconds=REVIEW_SECONDS)
+"""How long an unchanged state answers questions. The queue itself takes as long to act on the mere passing of time."""
+
+
+@dataclass
+class _Kept:
+    """A snapshot without anybody's question, and the revision that was read before it."""
+
+    view: QueueView | None = None
+    revision: object = None
+
+    def current(self, revision: object) -> QueueView | None:
+        if self.view is None or revision != self.revision:
+            return None
+        return self.view if timedelta(0) <= utcnow() - self.view.state.now < KEPT_PERIOD else None
+
 
 class StateReader:
     """Rereads only the hosts whose generation changed, and decodes one request of each shape. Thread-safe."""
@@ -62,7 +81,9 @@ class StateReader:
             longest_pass=settings.queue_max_passing_hours * 3600,
             half_life=settings.queue_usage_half_life_hours * 3600,
         )
+        self._handling = threading.local()  # ``kept`` is set while a thread runs a handler of ``on_one_state``
         self._lock = threading.Lock()  # guards the fields below
+        self._shared = _Kept()
         self._shapes = shapes
         self._usage = RecentUsage(timedelta(hours=settings.queue_usage_half_life_hours))
         self._models: dict[int, HostModel] = {}
@@ -90,9 +111,28 @@ class StateReader:
         self, specs: Sequence[RequestSpec] = (), excluded: Collection[str] = (), *, fresh: bool = False
     ) -> QueueView:
         """Read a snapshot, with the shapes of ``specs``. With ``fresh``, ask Placement again about traits."""
+        kept: _Kept | None = getattr(self._handling, "kept", None)
         with self._lock:
+            if kept is not None and not fresh:
+                return self._with_questions(self._kept_view(kept), specs, excluded)
             self._shapes.forget(self._stored, traits=fresh)
             return self._read(specs, excluded)
+
+    def on_one_state(self, handler: Handler) -> Handler:
+        """Wrap a handler, so that its calls of ``read`` share one snapshot and its plan while nothing changes.
+
+        A ``shared`` message, whose answer is only shown, also shares them with other such messages. ``locked`` always
+        reads anew.
+        """
+
+        def handle(context: RequestContext, payload: Payload) -> Payload | None:
+            self._handling.kept = self._shared if payload.get("shared") else _Kept()
+            try:
+                return handler(context, payload)
+            finally:
+                self._handling.kept = None
+
+        return handle
 
     def read_as_if(self, changed: RequestSpec) -> QueueView:
         """Read a snapshot in which the reservations for a server follow ``changed``, instead of its stored request."""
@@ -133,6 +173,32 @@ class StateReader:
         """Return the kind of a place in a new reservation. Call it within ``locked``."""
         with self._lock:
             return self._reserved_kind(conn, reservation, _current_servers(self._models.values()))
+
+    def _kept_view(self, kept: _Kept) -> QueueView:
+        revision = self.revision()
+        if (view := kept.current(revision)) is None:
+            self._shapes.forget(self._stored)
+            view = self._read((), ())
+            view = view._replace(state=PlannedState(**vars(view.state)))
+            kept.view, kept.revision = view, revision
+        return view
+
+    def _with_questions(self, view: QueueView, specs: Sequence[RequestSpec], excluded: Collection[str]) -> QueueView:
+        """Add the kinds of ``specs``, and the limits of their servers, to a snapshot. Its state stays the same."""
+        if not specs:
+            return view
+        kinds, granted = dict(view.kinds), self._granted_hosts(view.entries)
+        requests = {uuid: kinds[entry.shape] for uuid, entry in view.entries.items()}
+        with self._database.read() as conn:
+            asked = []
+            for spec in specs:
+                key = shape_key(conn, spec, excluded)
+                kinds[key] = _sharing_shape(self._kind(conn, key, spec, excluded, granted), kinds.get(key))
+                requests[spec.instance_uuid] = kinds[key]
+                asked.append(kinds[key])
+            on_hosts, has_reservations = _current_servers(view.models.values()), bool(view.reservations)
+            servers = self._servers(conn, view.state.now, on_hosts, requests, has_reservations=has_reservations)
+        return view._replace(asked=tuple(asked), kinds=kinds, servers=servers)
 
     def _read(
         self, specs: Sequence[RequestSpec], excluded: Collection[str], changed: RequestSpec | None = None
@@ -283,6 +349,13 @@ class StateReader:
                 request = servers.request(kinds[entry.shape], uuid, entry)
                 waiting.append(request._replace(refused_on=refused[entry.shape]) if refused else request)
         return waiting
+
+
+def _sharing_shape(kind: RequestKind, equal: RequestKind | None) -> RequestKind:
+    """The policy compares shapes by identity, so a question takes that of the equal requests in the queue."""
+    if equal is None or equal.shape.demands != kind.shape.demands:
+        return kind
+    return kind._replace(template=kind.template._replace(shape=equal.shape))
 
 
 def _failures(

@@ -16,6 +16,7 @@ from jetbridge.queueing.state import Host, State
 from jetbridge.rpc import payloads, replies
 from jetbridge.scheduler.queue.guard import Guard
 from jetbridge.scheduler.queue.reader import StateReader
+from jetbridge.scheduler.queue.shared_forecast import LONG_QUEUE
 from jetbridge.scheduler.queue.view import QueueView
 
 
@@ -29,7 +30,10 @@ def try_remedies(reader: StateReader, context: RequestContext, payload: payloads
         state = _without(view.state, frozenset(released), frozenset(shelved))
         return _starts(view._replace(state=state), spec)
 
-    is_blocked = bool(trials["released"]) and not starts()  # else no holder is in the way any more
+    is_blocked = bool(trials["released"]) and not _starts(view, spec)  # else no holder is in the way any more
+    if is_blocked and len(view.state.waiting) >= LONG_QUEUE:
+        # Each trial plans the queue, which usually takes whatever is freed. One trial with all of them shows that.
+        is_blocked = starts(set(trials["released"]) - set(trials["shelved"]), trials["shelved"])
     return {
         "released": [uuid for uuid in trials["released"] if is_blocked and starts(released=[uuid])],
         "shelved": [uuid for uuid in trials["shelved"] if is_blocked and starts(shelved=[uuid])],

@@ -2,6 +2,7 @@
 
 import json
 import re
+import threading
 
 import pytest
 
@@ -39,6 +40,29 @@ def test_readers_share_one_forecast_and_store_nothing(machine):
     plans = [each for each in statements if each.startswith("SELECT queue_entries.instance_uuid,") and "claims" in each]
     assert len(plans) < 5  # the scheduler's own passes go on
     assert machine.cloud.sql("SELECT count(*) FROM spans") == spans
+
+
+def test_the_pages_of_servers_share_one_state_of_the_queue_until_it_changes(machine):
+    stopped = machine.stop(machine.run(machine.generated))
+    holder = machine.run(machine.generated)
+    waiting = machine.join(machine.generated, hints={"wait": "1d"})
+    readers = []
+
+    def note_reader(statement):
+        is_of_request = threading.current_thread().name.startswith("AnyIO")  # the queue has passes of its own
+        if is_of_request and statement.startswith("SELECT queue_entries.instance_uuid,") and "claims" in statement:
+            readers.append(statement)
+
+    def load_pages():
+        machine.ok("GET", "/jetbridge/v1/launch-options", user="ali")
+        return "start" in machine.offers(stopped)["actions"], machine.capacity(machine.generated)["fits"]
+
+    with machine.cloud.service.database.statement_hook(note_reader):
+        assert [load_pages() for _ in range(3)] == [(False, 0)] * 3
+    assert 1 <= len(readers) < 9  # usually one for the nine requests, but it expires on a busy machine
+    machine.remove(waiting)
+    machine.remove(holder)
+    assert load_pages() == (True, 1)
 
 
 def test_the_forecast_follows_each_change_at_once(machine):
