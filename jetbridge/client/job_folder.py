@@ -24,6 +24,7 @@ from typing import NamedTuple
 from jetbridge import limits
 from jetbridge.client.errors import USAGE, ClientError
 from jetbridge.errors import Invalid
+from jetbridge.files import git
 from jetbridge.files.project_files import OWN_IGNORE_FILE, ProjectFiles, is_in_repository
 from jetbridge.model.jobs.job_folder import MAX_NAME_BYTES, NOTES, RECORDS, JobFolder, is_folder_name, path_problem
 from jetbridge.printable import is_printable
@@ -69,6 +70,7 @@ def pack(folder: str | os.PathLike[str], *, mirror: bool = False, program: str =
         _check_amount(named, entries, len(notes))
         _check_program(entries, program)
         archive = _archive(entries, notes)
+        commit, has_changes = git.commit_of(top) if rules.repository else (None, False)
         warnings = [
             f"{problem}: {some(list(map(_shown, names)))}" for problem, names in _problems(top, entries).items()
         ]
@@ -81,7 +83,7 @@ def pack(folder: str | os.PathLike[str], *, mirror: bool = False, program: str =
     if len(archive) > limits.JOB_FOLDER.maximum:
         raise _too_large(named, entries, f"{_size(len(archive))} when compressed")
     files = sum(stat.S_ISREG(each.mode) or stat.S_ISLNK(each.mode) for each in entries)
-    return Packed(JobFolder(named.name, base64.b64encode(archive).decode()), files, warnings)
+    return Packed(JobFolder(named.name, base64.b64encode(archive).decode(), commit, has_changes), files, warnings)
 
 
 def _checked_top(named: Path) -> Path:

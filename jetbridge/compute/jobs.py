@@ -13,14 +13,22 @@ from functools import partial
 from jetbridge.compute import quiet_jobs, store
 from jetbridge.compute.devices.base import FollowUp
 from jetbridge.compute.host import AgentHost, log_fields
-from jetbridge.db import jobs, operations, request_specs, servers
+from jetbridge.db import job_inputs, jobs, operations, request_specs, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import BuildAborted, Conflict, JetbridgeError, ServerNotFound
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import Eviction
 from jetbridge.model.guests import kernel_panic
-from jetbridge.model.jobs import job_report
-from jetbridge.model.jobs.job import Cause, JobState, ServerJob, after_report, cut_short, overdue_start
+from jetbridge.model.jobs import job_report, job_variables
+from jetbridge.model.jobs.job import (
+    Cause,
+    JobState,
+    ServerJob,
+    after_report,
+    cut_short,
+    overdue_start,
+    while_guest_runs,
+)
 from jetbridge.model.jobs.job_report import JobReport
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server, TaskState
@@ -31,6 +39,8 @@ from jetbridge.virt.holders import RUNNING
 from jetbridge.virt.in_guest.recipe_script import GuestJob, recipe_script
 
 logger = logging.getLogger(__name__)
+
+BOOT_ID = "/proc/sys/kernel/random/boot_id"
 
 
 def must_be_watched(server: Server) -> bool:
@@ -46,7 +56,20 @@ def before_start(host: AgentHost, context: RequestContext, server: Server) -> Se
         return job
     if not job.is_due(context.request_id):
         raise BuildAborted("The server is not started again, because its job has already begun")
-    return _change(host, server, lambda job: replace(job, state=JobState.STARTING, may_be_on_drive=True, cause=None))
+    boot_id = _boot_id(host)  # also for a job that does not resume, because one that does may replace it meanwhile
+    starting = partial(replace, state=JobState.STARTING, may_be_on_drive=True, cause=None, host_boot_id=boot_id)
+    return _change(host, server, starting)
+
+
+def _boot_id(host: AgentHost) -> str | None:
+    return (host.files.read_text(BOOT_ID) or "").strip()[:36] or None
+
+
+def _with_restart(host: AgentHost, job: ServerJob, ending: Cause | None) -> Cause | None:
+    """Tell a restart of the host from a guest's own end, if that decides whether the job resumes."""
+    if not job.resume or ending not in (Cause.CRASH, Cause.GUEST) or job.host_boot_id is None:
+        return ending
+    return ending if _boot_id(host) in (job.host_boot_id, None) else Cause.HOST_RESTART
 
 
 def for_drive(host: AgentHost, context: RequestContext, server: Server) -> GuestJob | None:
@@ -55,17 +78,21 @@ def for_drive(host: AgentHost, context: RequestContext, server: Server) -> Guest
     if job is None or job.state is not JobState.STARTING or job.request_id != context.request_id:
         return None
     with host.database.read() as conn:
-        texts, folder = jobs.texts(conn, server.uuid), jobs.folder(conn, server.uuid)
-        if texts is None:
+        entry = jobs.entry(conn, server.uuid, job.number)
+        if entry is None:
             raise ServerNotFound(server=server.uuid)
+        folder = job_inputs.folder(conn, job.id)
+        variables = {**job_inputs.variables(conn, job.id), job_variables.NUMBER: str(job.number)}
         shares = requested_shares(request_specs.get(conn, server.uuid).hints)
-    return GuestJob(job.id, texts.command, folder, shares)
+    return GuestJob(job.run_id, entry.command, folder, shares, variables, job.id if job.resume else None)
 
 
 def script_for_ssh(host: AgentHost, context: RequestContext, server: Server) -> str:
     """Return the script that starts this request's job in the running guest."""
     if (job := for_drive(host, context, server)) is None:
         raise Conflict(f"The job of server {server.uuid} has ended meanwhile")
+    if server.job is not None and server.job.resume:
+        _change(host, server, partial(replace, host_boot_id=_boot_id(host)))
     return recipe_script([], job=job).decode()
 
 
@@ -141,7 +168,7 @@ def _follow(host: AgentHost, server: Server, job: ServerJob) -> ServerJob | None
     ending = _ending(host, server, job, report)
     if ending is None and after_report(job, report, Cause.GUEST, host.now()) == job:
         return job
-    return _record(host, server, report, ending)
+    return _record(host, server, report, ending, guest_runs=ending is not Cause.PANIC)
 
 
 def _ending(host: AgentHost, server: Server, job: ServerJob, report: JobReport | None) -> Cause | None:
@@ -154,7 +181,7 @@ def _ending(host: AgentHost, server: Server, job: ServerJob, report: JobReport |
         return None
     # A kernel may be set to reboot after a panic, as on Ubuntu's images. The next boot then reports the interruption.
     console = host.connection.console_log(server.folder)
-    return Cause.PANIC if kernel_panic.has_panicked_since(console, job.id.encode()) else Cause.GUEST
+    return Cause.PANIC if kernel_panic.has_panicked_since(console, job.run_id.encode()) else Cause.GUEST
 
 
 def _begin_release(host: AgentHost, uuid: str, conn: Connection) -> Operation | None:
@@ -163,8 +190,8 @@ def _begin_release(host: AgentHost, uuid: str, conn: Connection) -> Operation | 
 
 
 def _report(host: AgentHost, server: Server, job: ServerJob) -> JobReport | None:
-    lines = host.connection.console_lines(server.folder, f"{job_report.PREFIX} {job.id} ")
-    return job_report.read_report(lines, job.id)
+    lines = host.connection.console_lines(server.folder, f"{job_report.PREFIX} {job.run_id} ")
+    return job_report.read_report(lines, job.run_id)
 
 
 def _last_report(host: AgentHost, server: Server, job: ServerJob) -> JobReport | None:
@@ -176,13 +203,18 @@ def _last_report(host: AgentHost, server: Server, job: ServerJob) -> JobReport |
         return JobReport(job_report.RUNNING)
 
 
-def _record(host: AgentHost, server: Server, report: JobReport | None, ending: Cause | None) -> ServerJob | None:
+def _record(
+    host: AgentHost, server: Server, report: JobReport | None, ending: Cause | None, *, guest_runs: bool = False
+) -> ServerJob | None:
     """Store a report. With ``ending``, no further one can come."""
     now = host.now()
+    if server.job is not None and not guest_runs:
+        ending = _with_restart(host, server.job, ending)
 
     def change(job: ServerJob) -> ServerJob:
         job = after_report(job, report, ending or Cause.GUEST, now)
-        return cut_short(job, ending, now) if ending else job
+        job = cut_short(job, ending, now) if ending else job
+        return while_guest_runs(job) if guest_runs else job
 
     log = job_report.log_text(report.log) if report and report.state != job_report.RUNNING else None
     return _change(host, server, change, log)
@@ -201,8 +233,9 @@ def _change(
         if stored.has_ended and job.state is not stored.state:  # the conductor has given up on this host
             raise Conflict(f"The job of server {seen.uuid} has ended meanwhile")
         record_change(conn, server, job)
-        if log is not None:
-            jobs.save_log(conn, seen.uuid, log)
+        outdates_log = job.ran_before and job.state is JobState.RUNNING
+        if log is not None or outdates_log:
+            jobs.save_log(conn, job.id, log)
         return job
 
     return host.database.write(write)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property, partial
 
@@ -33,6 +33,7 @@ from jetbridge.quota.checks import Quotas
 from jetbridge.rpc import payloads
 from jetbridge.rpc.bus import Bus
 from jetbridge.steps import evictions, notice_events, reservation_notices, waiting, workflows
+from jetbridge.steps.job_turns import JobTurns
 from jetbridge.steps.locks import ServerLocks
 from jetbridge.steps.observer import Observer
 from jetbridge.steps.runner import Runner, StepRun
@@ -108,7 +109,8 @@ class Conductor:
             "move-servers": partial(move_servers, self.settings),
         }
         down_time = self.settings.service_down_time
-        return Runner(self.database, self.bus, None, self.owner, steps, ServerLocks(), down_time, self.observe)
+        runner = Runner(self.database, self.bus, None, self.owner, steps, ServerLocks(), down_time, self.observe)
+        return replace(runner, begin_next_job=JobTurns(self.quotas, self.settings).begin_next)
 
     def run_operation(self, context: RequestContext, payload: payloads.RunOperation) -> None:
         self._runner.run(context, payload["server_uuid"], payload["operation_id"])
@@ -121,6 +123,7 @@ class Conductor:
         confirmations.confirm_overdue(database, self.settings.resize_confirm_window, down_time)
         for operation in self._runner.pending():
             self._runner.resume(operation, dead_owners)
+        JobTurns(self.quotas, self.settings).reconcile(self._runner)
         orphans.delete_arqs(database, self.bindings)
         orphans.delete_images(database, self.snapshots, self.started_at)
         orphans.release_ports(database, self.ports)

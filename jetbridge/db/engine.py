@@ -11,12 +11,13 @@ read-only connections in REPEATABLE READ, so they see one snapshot, as on SQLite
 
 from __future__ import annotations
 
+import sqlite3
 import threading
 import time
 import uuid
 from collections import deque
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Generic, TypeVar
@@ -191,6 +192,14 @@ class Database:
         work.has_result = True
         connection.commit()
         return work.result
+
+    def empty_log(self) -> bool:
+        """Empty SQLite's log, whose old pages hold erased data. Return False if a reader still needs them."""
+        if self._write_lock is None:
+            return True
+        with self._write_lock, closing(sqlite3.connect(str(self.url.database), timeout=0.1)) as connection:
+            is_blocked, *_ = connection.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()
+        return not is_blocked
 
     def change_schema(self, fn: Callable[[Connection], T]) -> T:
         """Run a schema change like ``write``, in one process at a time.

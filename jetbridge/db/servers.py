@@ -305,7 +305,7 @@ def unplace(conn: Connection, uuid: str, *, now: datetime | None = None) -> bool
 def soft_delete(
     conn: Connection, uuid: str, *, nics: bool = True, job: bool = True, now: datetime | None = None
 ) -> bool:
-    """Mark a server as deleted, release its claims, drop its tags, NICs and job, and finish its open actions.
+    """Mark a server as deleted, release its claims, drop its tags and NICs, end its jobs, and finish its open actions.
 
     A claim that ``kept_disks.mark`` has marked keeps its disk.
     Lock the host first, because its usage changes. ``nics=False`` and ``job=False`` each save a statement for a server
@@ -313,13 +313,13 @@ def soft_delete(
     """
     at = now or utcnow()
     transition(conn, uuid, DELETED, now=at)
+    if job:
+        jobs.end_for_delete(conn, uuid)
     deleted = conn.execute(_SOFT_DELETE, {"of": uuid, "at": at})
     conn.execute(_RELEASE_CLAIMS, {"of": uuid})
     server_labels.replace_tags(conn, uuid, ())
     if nics:
         interfaces.forget(conn, uuid)
-    if job:
-        jobs.erase_texts(conn, uuid)
     actions.finish_all(conn, uuid, now=at)
     return deleted.rowcount == 1
 
@@ -333,6 +333,7 @@ def revive(conn: Connection, uuid: str, name: str, remains: Remains) -> None:
     own = {"display_name": name, "login_offer": offer and canonical(offer.to_json())}
     conn.execute(instances.update().where(_t.uuid == uuid).values(**alive, **stopped, **without_turn, **own))
     server_labels.replace_tags(conn, uuid, remains.tags)
+    jobs.revive(conn, uuid)
 
 
 def pci_requests(conn: Connection, uuid: str) -> tuple[PciRequest, ...]:

@@ -8,7 +8,7 @@ from contextlib import closing, contextmanager, nullcontext
 from pathlib import Path
 
 from jetbridge.db import damage
-from jetbridge.db.tables import auth_tokens, host_credentials, users
+from jetbridge.db.tables import auth_tokens, host_credentials, job_variables, users
 from jetbridge.errors import DatabaseUnusable
 
 
@@ -38,6 +38,8 @@ def snapshot(source: Path, target: Path, original: sqlite3.Connection | None = N
             tables = {name for (name,) in copy.execute("SELECT name FROM sqlite_master")}
             if auth_tokens.name in tables:
                 copy.execute(str(auth_tokens.delete()))
+            if job_variables.name in tables:
+                copy.execute(str(job_variables.delete()))
             # A restore must not make a used invitation valid again. Placement's database has another table `users`.
             if {auth_tokens.name, users.name} <= tables:
                 copy.execute(f"UPDATE {users.name} SET invitation = NULL, invitation_expires = NULL")

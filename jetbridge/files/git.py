@@ -60,6 +60,15 @@ class Repository:
         return _as_compared(path.relative_to(self.folder).as_posix())
 
 
+def commit_of(folder: Path) -> tuple[str | None, bool]:
+    """Return the checked-out commit, and whether the folder differs from it. A new repository has none."""
+    commit = _run(folder, "rev-parse", "--verify", "--quiet", "HEAD").stdout.decode().strip()
+    if not commit:
+        return None, False
+    status = ("status", "--porcelain", "--ignore-submodules=none", "--untracked-files=normal")
+    return commit, bool(_output(folder, *status, "--", "."))
+
+
 def is_work_tree(folder: Path) -> bool:
     return (folder / ".git").is_file() or (folder / ".git/HEAD").is_file()
 

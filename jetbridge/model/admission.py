@@ -16,7 +16,7 @@ from jetbridge.model.eviction import CAUSES, Eviction
 from jetbridge.model.needs import Condition, Host, Overdue, Overlap
 from jetbridge.model.operation import Operation
 from jetbridge.model.refusals import REMEDY_OF_ACTION, Refusal
-from jetbridge.model.server import Footprint, Server, VmState
+from jetbridge.model.server import Footprint, Server, TaskState, VmState
 from jetbridge.model.workflow import (
     ACTIONS,
     FETCH_VOLUMES,
@@ -230,6 +230,9 @@ def _job_objections(action: Action, facts: Facts, caller: Caller) -> Iterator[Re
         yield refusals.NOT_THE_OWNER.of()
     if action.transition is states.REPLACE_JOB and server.has_queued_job:
         return
+    if action.transition is states.ADD_JOB:
+        yield from _list_objections(server)
+        return
     if server.has_open_job:
         yield _has_job(server)
     is_silent = server.recipe_report is not None and server.recipe_report.is_silent
@@ -239,8 +242,18 @@ def _job_objections(action: Action, facts: Facts, caller: Caller) -> Iterator[Re
         yield from _job_state_objections(action, server)
 
 
+def _list_objections(server: Server) -> Iterator[Refusal]:
+    assert server.job is not None
+    if server.job.keep:
+        yield refusals.JOB_KEEPS.of()
+    if server.task_state is TaskState.SHELVING:
+        yield _has_job(server)
+
+
 def _job_state_objections(action: Action, server: Server) -> Iterator[Refusal]:
     has_turn = server.vm_state is VmState.ACTIVE and server.footprint is Footprint.FULL
+    if action.transition is states.RUN_JOB_AND_KEEP:
+        return  # it needs no GPUs, and the transition checks that the server runs
     if action.transition is states.RUN_JOB_THROUGH_SSH:
         if not has_turn:
             yield refusals.JOB_NEEDS_TURN.of(state=_plain_state(server))

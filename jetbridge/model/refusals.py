@@ -185,6 +185,9 @@ CANNOT_FREEZE = Cause(
 NOT_THE_OWNER = Cause(
     Forbidden, "refused.job_owner", "Only the owner of server {uuid} can run a job on it. Use a server of your own."
 )
+JOB_KEEPS = Cause(
+    Conflict, "refused.job_keeps", "The job of server {uuid} keeps it running, so no job can follow. Wait for its end."
+)
 HAS_JOB = Cause(
     Conflict, "refused.has_job", "Server {uuid} has a job. Wait for its end, because a stop cancels the job."
 )

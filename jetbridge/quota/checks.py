@@ -47,6 +47,12 @@ class Headroom:
     servers: Mapping[str, Counter[str]] = field(default_factory=dict)
 
 
+def keep_use(conn: Connection, server: Server, request_id: str) -> None:
+    """Count a server with its present use until the request's instance action ends, although that frees its resources."""
+    usage = project_usage(conn, server.project_id, quota_usage.device_kinds(conn))
+    quota_usage.reserve(conn, server, request_id, usage.servers[server.uuid])
+
+
 @dataclass(frozen=True)
 class Quotas:
     """Every check raises ``OverQuota``."""

@@ -29,6 +29,7 @@ _UNUSABLE = (
 _AT = "[ at {at:time}]"
 _STOPPED = "[paused the{paused:if}|released the stopped{released:if}|stopped the]"
 _STARTS_NOW = "It can start now if you need it for at most {duration}."
+_JOB = "[Job {number}|The job]"
 _FAILED = "[The server could not be {action:done}|The request failed]"
 
 _SHORTAGES = {
@@ -199,6 +200,10 @@ _REFUSALS = {
     "refused.reservation": Words("These servers cannot be reserved for that time[, but they can from {earliest:time}]"),
     "refused.job_owner": Words("Only the server's owner can run a job on it. Use a server of your own"),
     "refused.has_job": Words("The server has a job. Wait for its end, because a stop cancels the job"),
+    "refused.job_keeps": Words("The server's job keeps it running, so no job can wait behind it. Wait for its end"),
+    "refused.list_full": Words(
+        "The server has {limit} jobs that wait or run, which is the limit. Wait for the end of one"
+    ),
     "refused.job_needs_stop": Words("A job needs a stopped server, and this one is {state}"),
     "refused.job_place": Words(
         "A job that keeps a place in the queue keeps its wait and its hosts. Leave those options out, or stop the server"
@@ -248,14 +253,15 @@ _FAILURES = {
 
 _JOBS = {
     "job.queued": Words("The job waits for the server's turn"),
+    "job.resuming": Words("The job was interrupted, and goes on at the server's next turn. {reason}"),
     "job.starting": Words(
         "The job [is being started through SSH{through_ssh:if}|starts when the guest has booted and its recipes are done]"
     ),
     "job.running": Words("The job is running"),
-    "job.succeeded": Words("The job succeeded[. {reason}]"),
-    "job.failed": Words("The job failed[ with exit code {exit_code}][. {reason}]"),
-    "job.interrupted": Words("The job was interrupted[. {reason}]"),
-    "job.not_run": Words("The job was not run[. {reason}]"),
+    "job.succeeded": Words(f"{_JOB} succeeded[. {{reason}}]"),
+    "job.failed": Words(f"{_JOB} failed[ with exit code {{exit_code}}][. {{reason}}]"),
+    "job.interrupted": Words(f"{_JOB} was interrupted[. {{reason}}]"),
+    "job.not_run": Words(f"{_JOB} was not run[. {{reason}}]"),
     "job.unknown": Words(
         "The job's result is unknown, because the service was restored from a backup. If the server runs, it does not"
         " stop by itself"
@@ -358,7 +364,7 @@ REMEDIES = {
     "run_through_ssh": Remedy(
         "A stop would end its turn. The latest command-line client can start a job in the running server instead."
     ),
-    "job_log": Remedy("You can read its result without a GPU.", "jetbridge logs {server:argument}"),
+    "job_log": Remedy("You can read its result without a GPU.", "jetbridge logs {server:argument}[ --job {number}]"),
     "without_job": Remedy("Start it and run the command yourself, or launch a new server from a Linux cloud image."),
     "other_flavor": Remedy("Choose another flavor, or ask an administrator."),
     "other_group": Remedy("Use another group, or none."),

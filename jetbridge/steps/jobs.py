@@ -1,8 +1,11 @@
-"""Ties a job to its server's actions: it begins with a start or a create, and closes when the server is released."""
+"""Ties a job to its server's actions: it begins with a start or a create, and closes when the server is released.
+
+The next job of the list then becomes the current one, and ``job_turns.py`` asks for its turn.
+"""
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import asdict, replace
 from uuid import uuid4
 
 from jetbridge.db import jobs, notices, servers
@@ -13,6 +16,7 @@ from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import GUEST_USER, Eviction
 from jetbridge.model.failure import NO_ROOM, failure_code
 from jetbridge.model.jobs.job import Cause, JobContent, JobState, ServerJob, after_restore, cut_short
+from jetbridge.model.jobs.job_resume import as_shown, resumed, will_resume
 from jetbridge.model.notice import Kind, for_owner
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
@@ -46,15 +50,48 @@ _BY_ACTION = {
 
 def submit(conn: Connection, context: RequestContext, server: Server, content: JobContent) -> None:
     """Store a job, in the transaction that queues the request's start, unshelve or create."""
-    jobs.create(conn, server.uuid, _new(server, context.request_id), content)
+    jobs.save(conn, server.uuid, _add(conn, server, context.request_id, content))
 
 
-def submit_through_ssh(
-    conn: Connection, context: RequestContext, server: Server, content: JobContent, turn_seconds: int | None
-) -> None:
-    job = _new(server, context.request_id)
-    job = replace(job, state=JobState.STARTING, through_ssh=True, turn_seconds=turn_seconds)
-    jobs.create(conn, server.uuid, job, content)
+def submit_through_ssh(conn: Connection, context: RequestContext, server: Server, content: JobContent) -> ServerJob:
+    job = _add(conn, server, context.request_id, content)
+    job = replace(job, state=JobState.STARTING, through_ssh=True, turn_seconds=job.stated_seconds)
+    jobs.save(conn, server.uuid, job)
+    return job
+
+
+def append(conn: Connection, context: RequestContext, server: Server, content: JobContent) -> ServerJob:
+    """Add a job behind the server's open ones."""
+    assert server.job is not None
+    jobs.save(conn, server.uuid, replace(server.job, following=server.job.following + 1))
+    return _add(conn, server, context.request_id, content)
+
+
+def replace_last(conn: Connection, context: RequestContext, server: Server, content: JobContent) -> ServerJob:
+    """Put a job in the place of the last one that follows the current job."""
+    assert server.job is not None
+    jobs.end_listed(conn, server.uuid, jobs.following(conn, server.uuid, server.job)[-1], Cause.REPLACED)
+    return _add(conn, server, context.request_id, content)
+
+
+def cancel_listed(conn: Connection, server: Server, job: ServerJob) -> None:
+    """Cancel one of the jobs that follow the current one."""
+    assert server.job is not None
+    jobs.end_listed(conn, server.uuid, job, Cause.CANCELLED)
+    jobs.save(conn, server.uuid, replace(server.job, following=server.job.following - 1))
+
+
+def cancel_following(conn: Connection, server: Server) -> None:
+    """Let a person's stop end the whole list. The stop itself ends the current job."""
+    if server.job is not None:
+        jobs.end_following(conn, server.uuid, server.job, Cause.CANCELLED)
+
+
+def end_list(conn: Connection, server: Server, cause: Cause) -> None:
+    """End all jobs of a server that holds nothing and asks for nothing, with one notice."""
+    assert server.job is not None
+    last = jobs.end_following(conn, server.uuid, server.job, cause)
+    _close(conn, server, cut_short(last, cause, utcnow()))
 
 
 def withdraw(conn: Connection, context: RequestContext, uuid: str) -> None:
@@ -64,14 +101,39 @@ def withdraw(conn: Connection, context: RequestContext, uuid: str) -> None:
         jobs.save(conn, uuid, cut_short(job, Cause.NO_HOST_REPLY, utcnow()))
 
 
-def give_to_request(conn: Connection, server: Server, request_id: str, content: JobContent) -> None:
+def give_to_request(conn: Connection, server: Server, request_id: str, content: JobContent) -> ServerJob:
     """Give a waiting request a job. That has a new ID, so that no one takes its result for a replaced one's."""
-    jobs.create(conn, server.uuid, _new(server, request_id), content)
+    if server.job is not None and server.job.is_open:
+        jobs.end_listed(conn, server.uuid, server.job, Cause.REPLACED)
+    job = _add(conn, server, request_id, content)
+    jobs.save(conn, server.uuid, job)
+    return job
 
 
-def _new(server: Server, request_id: str) -> ServerJob:
-    is_stale = server.job is not None and server.job.may_be_on_drive
-    return ServerJob(str(uuid4()), request_id, utcnow(), may_be_on_drive=is_stale)
+def cancel_for_next(conn: Connection, server: Server, next_job: ServerJob) -> None:
+    """Cancel the current job, which is queued, and give its waiting request to the next one."""
+    assert server.job is not None
+    jobs.end_listed(conn, server.uuid, server.job, Cause.CANCELLED)
+    jobs.save(conn, server.uuid, _after(server.job, next_job, server.job.request_id))
+
+
+def _add(conn: Connection, server: Server, request_id: str, content: JobContent) -> ServerJob:
+    current = server.job
+    number = jobs.last_number(conn, server.uuid) + 1
+    is_stale = current is not None and current.may_be_on_drive
+    job = ServerJob(
+        str(uuid4()), request_id, utcnow(), may_be_on_drive=is_stale, number=number, **asdict(content.terms)
+    )
+    jobs.add(conn, server.uuid, job, content)
+    jobs.prune(conn, server.uuid, number)
+    return job
+
+
+def _after(ended: ServerJob, next_job: ServerJob, request_id: str) -> ServerJob:
+    """Return the next job as the current one."""
+    return replace(
+        next_job, request_id=request_id, following=ended.following - 1, may_be_on_drive=ended.may_be_on_drive
+    )
 
 
 def record_change(conn: Connection, server: Server, job: ServerJob) -> None:
@@ -93,7 +155,7 @@ def cause_of(job: ServerJob, operation: Operation) -> Cause:
             return Cause.HOST_LOST
         return _BY_FAILURE.get(failure_code(WORKFLOWS[operation.kind], details), Cause.START_FAILED)
     if details.parent is not None:  # a drain releases the server before it moves it
-        return Cause.MOVE
+        return Cause.DRAIN if job.resume else Cause.MOVE
     if details.caller.is_admin and details.caller.user in _BY_USER:  # a member may have such a name
         return _BY_USER[details.caller.user]
     return _BY_ACTION.get(details.action, Cause.CANCELLED)
@@ -116,30 +178,52 @@ def action_ended(conn: Connection, seen: Server, operation: Operation) -> bool:
         return False
     cause = Cause.HOST_LOST if operation.step == "abandon" else cause_of(job, operation)
     if has_given_back or has_failed_build:
-        _close(conn, server, cut_short(job, cause, utcnow()))
+        if has_failed_build:  # the server has no disk, so it can run no other job
+            job = jobs.end_following(conn, server.uuid, job, Cause.START_FAILED)
+        _end_turn(conn, server, cut_short(job, cause, utcnow()))
         servers.update(conn, server.uuid, asker_id=None)  # the turn is over
         return is_own or details.caller.user in (*Eviction, GUEST_USER)
+    _note_failed_start(conn, server, job, cause, has_failed=is_own and details.error is not None)
+    return is_own and job.resume  # its turns are no news
+
+
+def _note_failed_start(conn: Connection, server: Server, job: ServerJob, cause: Cause, *, has_failed: bool) -> None:
     if job.state is JobState.QUEUED:  # the server had kept its devices, and its host now releases it
         jobs.save(conn, server.uuid, cut_short(job, cause, utcnow()))
-    elif job.state is JobState.STARTING and is_own and details.error is not None:
+    elif job.state is JobState.STARTING and has_failed:
         jobs.save(conn, server.uuid, replace(job, cause=cause.value))  # its host ends it, unless the guest does run
-    return False
 
 
 def record_restore(conn: Connection) -> None:
     """Close the jobs of a restored database, so that none starts and none stops its server."""
     for server in servers.get_many(conn, jobs.server_uuids(conn)).values():
         assert server.job is not None
-        restored = after_restore(server.job, utcnow())
-        if server.job.has_ended:
+        for job in jobs.following(conn, server.uuid, server.job):
+            jobs.save_listed(conn, server.uuid, after_restore(job, utcnow()))
+        current = as_shown(server.job)
+        restored = after_restore(current, utcnow())
+        if current.has_ended:
             jobs.save(conn, server.uuid, restored)
         else:
             _close(conn, server, restored)
 
 
+def _end_turn(conn: Connection, server: Server, job: ServerJob) -> None:
+    """Queue the job again if it resumes. Otherwise close it, and make the next one current."""
+    if will_resume(job):
+        jobs.save(conn, server.uuid, resumed(job, f"req-{uuid4()}"))
+        return
+    _close(conn, server, job)
+    if job.following:
+        (next_job,) = jobs.following(conn, server.uuid, job, limit=1)
+        jobs.save(conn, server.uuid, _after(job, next_job, f"req-{uuid4()}"))
+
+
 def _close(conn: Connection, server: Server, job: ServerJob) -> None:
     jobs.save(conn, server.uuid, replace(job, is_open=False))
     sentence = job.sentence.with_fields(remedy="job_log" if job.started_at else None)
+    if job.number > 1 or job.following:
+        sentence = sentence.with_fields(number=job.number)
     if server.launched_at is None and job.state is not JobState.UNKNOWN:
         sentence = sentence.with_fields(remedy="recreate")
     notices.add(conn, for_owner(server, Kind.JOB_ENDED, sentence, utcnow(), job.id))

@@ -192,6 +192,10 @@ if TYPE_CHECKING:
         storing(layout=1)  # type: ignore[arg-type]
 
 
+def _may_begin_next_job(server: Server | None, operation: Operation) -> bool:
+    return server is not None and server.has_open_job and operation.state in ("done", "failed")
+
+
 @dataclass(frozen=True)
 class Runner:
     """``host`` is None for the conductor. ``owner`` names the process.
@@ -212,6 +216,7 @@ class Runner:
     observe: Observer
     stopping: Callable[[], bool] = lambda: False
     check_link: Callable[[], None] = lambda: None
+    begin_next_job: Callable[[Connection, str, Operation], object] = lambda conn, uuid, ended: None
 
     def run(self, context: RequestContext, server_uuid: str, operation_id: int) -> None:
         """Run the operation's steps until one belongs to another service. A duplicate message does nothing."""
@@ -263,13 +268,27 @@ class Runner:
             details.error_code = details.error_code or type(cause).__name__
         advanced = workflows.at_step(conn, server, stored, details, name, run.result)
         if self.stopping():  # its hosts count as down, but only until the process is back
-            return operations.save(conn, advanced)
+            return self._save(conn, server, advanced)
         advanced = workflows.after_fallbacks(
             conn, server, replace(advanced, heartbeat=utcnow()), self.service_down_time
         )
         if self._runs_here(advanced) and advanced.step != stored.step:
             return self._mark_running(conn, run.context, server, advanced)
-        return operations.save(conn, advanced)
+        return self._save(conn, server, advanced)
+
+    def _save(self, conn: Connection, server: Server | None, operation: Operation) -> Operation:
+        saved = operations.save(conn, operation)
+        if _may_begin_next_job(server, saved):
+            self.begin_next_job(conn, saved.instance_uuid, saved)
+        return saved
+
+    def _send_next_job(self, run: StepRun, operation: Operation) -> None:
+        if not _may_begin_next_job(run.subject, operation):
+            return
+        with self.database.read() as conn:
+            unfinished = operations.unfinished(conn, instance_uuid=operation.instance_uuid)
+        for start in unfinished:
+            self.send(start.fields.caller, start)
 
     def _runs_here(self, operation: Operation) -> bool:
         is_assigned_here = operation.state in IN_PROGRESS and operation.host == self.host
@@ -313,6 +332,7 @@ class Runner:
                 logger.info("The %s has ended: %s", run, operation.state, extra=fields)
             if advanced and isinstance(outcome, Operation):
                 self.send(run.context, outcome)
+            self._send_next_job(run, operation)
             if run.details.parent and operation.state not in IN_PROGRESS:
                 with self.database.read() as conn:
                     parent = operations.get(conn, run.details.parent)

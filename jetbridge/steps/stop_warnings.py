@@ -11,6 +11,7 @@ from jetbridge.db import choices, clock, notices, reservation_members, servers, 
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.db.reservation_members import Membership
+from jetbridge.model.jobs.job_resume import may_resume
 from jetbridge.model.notice import MIN_LEAD, Kind, Notice, for_owner, is_warning_due
 from jetbridge.model.server import Footprint, Server, VmState
 from jetbridge.model.time_limit import Timer, format_duration
@@ -163,7 +164,7 @@ def _of_time_limit(
 ) -> Notice | None:
     """Return None if the reservation ends first. No extension can pass that end, so the suggested one stays within it."""
     stop = timer.deadline(server.flavor)
-    if stop is None or (reserved_until and reserved_until < stop):
+    if stop is None or (reserved_until and reserved_until < stop) or may_resume(server.job):
         return None
     minutes_left = (reserved_until - stop) // timedelta(minutes=1) if reserved_until else 0
     longest = min(60 * minutes_left or SUGGESTED_EXTENSION_SECONDS, SUGGESTED_EXTENSION_SECONDS)
@@ -177,7 +178,7 @@ def _ends_soon(member: Membership, now: datetime, min_lead: timedelta) -> bool:
 
 
 def _of_reservation(server: Server, member: Membership, now: datetime) -> Notice | None:
-    if not holds_gpus(server):
+    if not holds_gpus(server) or may_resume(server.job):
         return None
     # The server runs until the end of the last reservation that it carries on into.
     sentence = Sentence.of(RESERVATION_END, remedy="extend_reservation", reservation_id=member.chain[-1])

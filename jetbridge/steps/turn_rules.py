@@ -51,7 +51,12 @@ def take(conn: Connection, server: Server) -> Server:
 
 def as_at_start(conn: Connection, server: Server) -> Server:
     """Return a server without GPUs as ``take`` would. This is for a dry run, and stores nothing."""
-    flavor = None if holds_gpus(server) else _pending_flavor(conn, server)
+    return server if holds_gpus(server) else with_pending(conn, server)
+
+
+def with_pending(conn: Connection, server: Server) -> Server:
+    """Return the server with the rules of the first turn that it begins after a release."""
+    flavor = _pending_flavor(conn, server)
     return server if flavor is None else replace(server, flavor=flavor)
 
 

@@ -1,4 +1,4 @@
-"""A server's latest job."""
+"""A server's jobs."""
 
 from typing_extensions import TypedDict
 
@@ -7,14 +7,24 @@ from jetbridge.views.states import JobStateName
 
 class JobView(TypedDict):
     id: str
+    number: int
+    """Counts the server's submissions from 1."""
     state: JobStateName
     ended: bool
     holds_server: bool
-    """True until the job has ended and its server has been stopped. Only then can the next job be submitted."""
+    """True until the job has ended and its server has been stopped."""
     exit_code: int | None
     cause: str | None
     """The code of the reason why it was interrupted or not run, or ``disk-full`` if it exited on a full disk."""
     message: str
+    resume: bool
+    """Whether it goes on at the next turn, if the end of this one interrupts it."""
+    turn: int
+    """Counts the turns of a job that resumes from 1, including one for which it waits."""
+    keep: bool
+    """Whether the server keeps running after it."""
+    following: int
+    """For a job that has or awaits the server's turn: how many wait behind it."""
     submitted_at: str | None
     started_at: str | None
     ended_at: str | None
@@ -26,12 +36,23 @@ class JobFolderView(TypedDict):
     """The hash of its archive."""
 
 
-class JobDetail(JobView):
+class JobEntry(JobView):
     """A job with the fields that only its project sees."""
 
+    server_id: str
+    server_name: str
     command: list[str]
+    variables: list[str]
+    """Only their names."""
     folder: JobFolderView | None
     """The folder that it brings along. The service erases that when the job ends."""
+    commit: str | None
+    """The git commit of that folder."""
+    has_changes: bool
+    """Whether the folder differed from its commit."""
+
+
+class JobDetail(JobEntry):
     log: str | None
     """The last 16 KiB of its output, without control characters. The guest sends them when the job ends, unless it crashes."""
     log_path: str
@@ -42,6 +63,10 @@ class JobDetail(JobView):
 
 class JobResult(TypedDict):
     job: JobDetail
+
+
+class JobList(TypedDict):
+    jobs: list[JobEntry]
 
 
 class SubmittedJob(JobResult):

@@ -78,7 +78,7 @@ class Jobs:
     def check_ends(self, *, is_calm: bool) -> None:
         """Wait for the release of each server whose job no longer runs. A fault may delay that."""
         self.check_runs()
-        for (stored,) in self._cloud.sql("SELECT job FROM instances JOIN job_folders ON instance_uuid = uuid"):
+        for (stored,) in self._cloud.sql("SELECT job FROM server_jobs WHERE folder_sha256 IS NOT NULL"):
             assert json.loads(stored)["ended_at"] is None, f"a job's files have outlived it: {stored}"
         if not self._open:
             return

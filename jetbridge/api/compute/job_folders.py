@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Annotated
 
 from fastapi import Depends, Request
-from pydantic import AfterValidator, Field
+from pydantic import AfterValidator, Field, StrictBool, StringConstraints
 from starlette.exceptions import HTTPException
 
 from jetbridge import limits
@@ -17,7 +17,7 @@ from jetbridge.api.services import ApiServices
 from jetbridge.errors import Invalid, TooLarge
 from jetbridge.files.space import measure
 from jetbridge.formats import job_archive
-from jetbridge.model.jobs.job_folder import MAX_NAME_BYTES, is_folder_name
+from jetbridge.model.jobs.job_folder import MAX_NAME_BYTES, JobFolder, is_folder_name
 from jetbridge.model.space import MIB
 
 _STORED_COPIES = 3
@@ -44,6 +44,11 @@ def _archive(text: str) -> str:
 class NewFolder(Body):
     name: Annotated[str, AfterValidator(_name)]
     archive: Annotated[str, AfterValidator(_archive), Field(repr=False)]
+    commit: Annotated[str, StringConstraints(pattern=r"^[0-9a-f]{40}([0-9a-f]{24})?$")] | None = None
+    has_changes: StrictBool = False
+
+    def content(self) -> JobFolder:
+        return JobFolder(self.name, self.archive, self.commit, self.has_changes)
 
 
 async def _body_bytes(request: Request, with_folder: bool = False) -> int:

@@ -41,7 +41,7 @@ from jetbridge.model.footprint import reduced
 from jetbridge.model.guests.load import reports_load
 from jetbridge.model.hardware_version import LATEST
 from jetbridge.model.image import Image
-from jetbridge.model.jobs.job import JobContent
+from jetbridge.model.jobs.job import JobContent, JobTerms
 from jetbridge.model.mobility import check_stay_property
 from jetbridge.model.networks.guest_names import default_hostname
 from jetbridge.model.networks.routed import NETWORK_ID
@@ -145,7 +145,7 @@ def plan(call: Call, body: CreateServer, grown: Flavor | None = None, unstored: 
         volumes=disks.volumes,
         cds=disks.cds,
         has_new_efi_loader=disks.has_new_efi_loader,
-        job=body.job.content() if body.job else None,
+        job=_job_content(body, flavor),
         stated_seconds=stated_seconds(body.duration, flavor),
         without_gpus=body.without_gpus,
     )
@@ -164,6 +164,12 @@ def _check_without_gpus(body: CreateServer) -> None:
         raise Invalid(
             f"Invalid jetbridge:without_gpus for {count} servers: each gets a size of its own. Create them one by one."
         )
+
+
+def _job_content(body: CreateServer, flavor: Flavor) -> JobContent | None:
+    if body.job is None:
+        return None
+    return body.job.content(JobTerms(resume=body.job.resume, stated_seconds=stated_seconds(body.duration, flavor)))
 
 
 def _check_job(call: Call, new: NewServer, flavor: Flavor, image: Image) -> None:

@@ -1,11 +1,13 @@
-"""The ways to give an existing server a job: with a start or an unshelve, through SSH, or at its place in the queue."""
+"""The ways to give an existing server a job: with a start or an unshelve, through SSH, in its list, or at its place."""
 
 from __future__ import annotations
 
 from dataclasses import replace
+from typing import NamedTuple
 
 from pydantic import StrictBool
 
+from jetbridge import limits
 from jetbridge.api.agents import call_agent
 from jetbridge.api.call import Call
 from jetbridge.api.compute import server_durations, server_turns
@@ -15,9 +17,12 @@ from jetbridge.api.compute.server_workflows import begin, load_for_workflow, nex
 from jetbridge.api.compute.servers import admit, find
 from jetbridge.api.fields import Line
 from jetbridge.db import actions, queue
+from jetbridge.db import jobs as job_rows
 from jetbridge.db.connection import Connection
 from jetbridge.errors import Conflict, Invalid, JetbridgeError
 from jetbridge.model.admission import Facts, resolve
+from jetbridge.model.jobs.job import JobContent, JobTerms, ServerJob
+from jetbridge.model.jobs.job_resume import will_resume
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server, VmState
@@ -25,40 +30,71 @@ from jetbridge.model.time_limit import format_duration, parse_stated, stated_sec
 from jetbridge.model.turn_rules import spec_with
 from jetbridge.model.waiting import longest_wait
 from jetbridge.model.workflow import storing
-from jetbridge.model.workflow.actions import REPLACE_JOB, RUN_JOB, RUN_JOB_THROUGH_SSH
+from jetbridge.model.workflow.actions import ADD_JOB, REPLACE_JOB, RUN_JOB, RUN_JOB_AND_KEEP, RUN_JOB_THROUGH_SSH
 from jetbridge.steps import admission, jobs, turn_rules, turns, waiting
 from jetbridge.steps.stop_warnings import holds_gpus
 
 ACTION = "run_job"
-"""The name of a submission through SSH in the server's history. Any other job shows there as its start."""
+"""The name of a submission without a start in the server's history. Any other job shows there as its start."""
 
 
 class Submission(NewJob):
     wait: Line | None = None
     duration: Line | None = None
     stay: StrictBool = False
+    add: StrictBool = False
     replace: StrictBool = False
     through_ssh: StrictBool = False
+    keep: StrictBool = False
 
 
-def submit(call: Call, server: Server, body: Submission) -> str | None:
-    """Store the job. Return the script that starts it, if SSH must do that."""
+class Submitted(NamedTuple):
+    """``script`` starts the job, if SSH must do that."""
+
+    number: int
+    script: str | None = None
+
+
+def submit(call: Call, server: Server, body: Submission) -> Submitted:
+    content = body.content(_terms(call, server, body))
     if body.through_ssh:
-        return _submit_through_ssh(call, server, body)
-    if body.replace and call.services.database.write(lambda conn: _take_place(call, conn, server.uuid, body)):
-        return None
+        return _submit_through_ssh(call, server, body, content)
+    if joined := _join(call, server, body, content):
+        return joined
+    try:
+        _submit_with_start(call, server, body, content)
+    except Conflict:
+        if body.add and (joined := _join(call, server, body, content)):  # another submission has come first
+            return joined
+        raise
+    with call.services.database.read() as conn:
+        return Submitted(job_rows.number_of_request(conn, server.uuid, call.context.request_id))
+
+
+def _terms(call: Call, server: Server, body: Submission) -> JobTerms:
+    """Return what the job asks for in the turns that the service queues for it. Raises ``Invalid``."""
+    if body.keep and body.resume:
+        raise Invalid("Invalid keep: a job that resumes gives up the server after each turn. Leave out one of the two.")
+    if body.keep and not body.through_ssh:
+        raise Invalid("Invalid keep: only a running server has a turn to keep. Start it, and add through_ssh.")
+    wait_seconds = None
+    if body.wait is not None:
+        with call.services.database.read() as conn:
+            wait_seconds = waiting.granted_seconds(conn, server.flavor, body.wait, call.services.settings)
+    stated = None if body.duration is None else parse_stated(body.duration)
+    return JobTerms(body.resume, body.keep, wait_seconds, stated, body.stay)
+
+
+def _submit_with_start(call: Call, server: Server, body: Submission, content: JobContent) -> None:
     wait = default_wait(call, server) if body.wait is None else body.wait
     if server.vm_state is VmState.ACTIVE and server.footprint is Footprint.WITHOUT_GPUS:
         _check_after_stop(call, server, body, wait)
     with call.services.database.read() as conn:
         admit(call, conn, server.uuid, RUN_JOB)
     if server.vm_state is VmState.SHELVED_OFFLOADED:
-        _unshelve(call, server, body, wait)
-        return None
-    server_turns.power(
-        call, server.uuid, RUN_JOB, stay=body.stay, wait=wait, duration=body.duration, job=body.content()
-    )
-    return None
+        _unshelve(call, server, body, wait, content)
+    else:
+        server_turns.power(call, server.uuid, RUN_JOB, stay=body.stay, wait=wait, duration=body.duration, job=content)
 
 
 def check(call: Call, server: Server) -> None:
@@ -88,7 +124,7 @@ def _check_after_stop(call: Call, server: Server, body: Submission, wait: str) -
 # A shelved server
 
 
-def _unshelve(call: Call, seen: Server, body: Submission, wait: str) -> None:
+def _unshelve(call: Call, seen: Server, body: Submission, wait: str, content: JobContent) -> None:
     if body.stay:
         raise Invalid(
             f"Invalid stay: server {seen.display_name} is shelved, so it has no host to stay on. Leave it out."
@@ -97,7 +133,7 @@ def _unshelve(call: Call, seen: Server, body: Submission, wait: str) -> None:
     server, spec, wait_seconds, stated = _plan_unshelve(call, seen.uuid, wait, body.duration)
 
     def store(conn: Connection) -> None:
-        jobs.submit(conn, call.context, admit(call, conn, server.uuid, RUN_JOB)[0], body.content())
+        jobs.submit(conn, call.context, admit(call, conn, server.uuid, RUN_JOB)[0], content)
 
     begin(call, server, "unshelve", spec, store, storing(wait_seconds=wait_seconds), stated_seconds=stated)
 
@@ -121,46 +157,92 @@ def _plan_unshelve(
 # A running server
 
 
-def _submit_through_ssh(call: Call, seen: Server, body: Submission) -> str:
-    context = call.context
-
-    def write(conn: Connection) -> None:
-        server, *_ = admit(call, conn, seen.uuid, RUN_JOB_THROUGH_SSH)
-        actions.start(conn, server.uuid, ACTION, context.request_id, user_id=context.user, project_id=context.project)
-        actions.finish(conn, server.uuid, context.request_id)
-        waiting.granted_seconds(conn, server.flavor, body.wait, call.services.settings)  # only checks it
+def _submit_through_ssh(call: Call, seen: Server, body: Submission, content: JobContent) -> Submitted:
+    def write(conn: Connection) -> ServerJob:
+        server, *_ = admit(call, conn, seen.uuid, RUN_JOB_AND_KEEP if body.keep else RUN_JOB_THROUGH_SSH)
+        _record_action(call, conn, server)
+        if body.duration is not None and not holds_gpus(server):
+            raise Invalid(f"Invalid duration {body.duration!r}: a server without its GPUs has no turn. Leave it out.")
         if body.duration is not None:
             server_durations.shorter_turn(call, conn, server, body.duration)  # the host applies it once the job runs
-        seconds = None if body.duration is None else parse_stated(body.duration)
-        jobs.submit_through_ssh(conn, call.context, server, body.content(), seconds)
+        return jobs.submit_through_ssh(conn, call.context, server, content)
 
-    call.services.database.write(write)
+    job = call.services.database.write(write)
     try:
-        return str(call_agent(call, seen, "job_script", {"server_uuid": seen.uuid})["script"])
+        return Submitted(job.number, str(call_agent(call, seen, "job_script", {"server_uuid": seen.uuid})["script"]))
     except JetbridgeError:
         call.services.database.write(lambda conn: jobs.withdraw(conn, call.context, seen.uuid))
         raise
 
 
-# A server that waits
+def _record_action(call: Call, conn: Connection, server: Server) -> None:
+    """Let a client that has lost the reply find its request."""
+    context = call.context
+    actions.start(conn, server.uuid, ACTION, context.request_id, user_id=context.user, project_id=context.project)
+    actions.finish(conn, server.uuid, context.request_id)
 
 
-def _take_place(call: Call, conn: Connection, uuid: str, body: Submission) -> bool:
-    """Give the job to the server's waiting request, in place of any queued job. Return False if it has neither."""
-    queue.lock(conn)  # no request gets a host meanwhile
-    seen = find(call, uuid, conn)
-    if not seen.has_open_job and seen.task_state is None:
-        return False
+# A server that has a job, or waits
+
+
+def _join(call: Call, seen: Server, body: Submission, content: JobContent) -> Submitted | None:
+    """Put the job into the server's list, or give it to its waiting request. None: it needs a start of its own."""
+
+    if not (body.add or body.replace):
+        return None
+
+    def write(conn: Connection) -> ServerJob | None:
+        queue.lock(conn)  # no request gets a host meanwhile
+        server = find(call, seen.uuid, conn)
+        if server.has_open_job:
+            return _join_list(call, conn, server, body, content)
+        if body.replace and server.task_state is not None:
+            return _take_place(call, conn, server.uuid, body, content)
+        return None
+
+    job = call.services.database.write(write)
+    return Submitted(job.number) if job else None
+
+
+def _join_list(call: Call, conn: Connection, server: Server, body: Submission, content: JobContent) -> ServerJob | None:
+    assert server.job is not None
+    if body.replace and server.job.following:
+        _admit_to_list(call, conn, server, body)
+        return jobs.replace_last(conn, call.context, server, content)
+    if body.replace and (server.has_queued_job or not body.add):
+        return _take_place(call, conn, server.uuid, body, content)
+    return _append(call, conn, server, body, content)
+
+
+def _admit_to_list(call: Call, conn: Connection, server: Server, body: Submission) -> None:
+    admit(call, conn, server.uuid, ADD_JOB)
+    at_next_start = turn_rules.with_pending(conn, server)
+    stated_seconds(body.duration, at_next_start.flavor, server.time_limit_seconds)
+    _record_action(call, conn, server)
+
+
+def _append(call: Call, conn: Connection, server: Server, body: Submission, content: JobContent) -> ServerJob:
+    assert server.job is not None
+    _admit_to_list(call, conn, server, body)
+    if body.replace and will_resume(server.job):
+        raise Conflict(f"The job of server {server.display_name} is between two turns. Retry in a few seconds.")
+    if server.job.following + 1 >= (limit := limits.JOBS.maximum):
+        error = Conflict(f"Server {server.display_name} has {limit} jobs that wait or run. Wait for the end of one.")
+        raise error.with_sentence("refused.list_full", limit=limit)
+    return jobs.append(conn, call.context, server, content)
+
+
+def _take_place(call: Call, conn: Connection, uuid: str, body: Submission, content: JobContent) -> ServerJob | None:
+    """Give the job to the server's waiting request, in place of any queued job. Return None if it has neither."""
     server, _, facts = admit(call, conn, uuid, REPLACE_JOB)
     if (request_id := _request_for_job(conn, facts)) is None:
-        return False
+        return None
     _require_same_place(call, conn, facts, request_id, body)
     if body.duration is not None and holds_gpus(server):
         server_durations.shorten_for_start(call, conn, server, body.duration)
     elif body.duration is not None:
         server_durations.change_requested(call, conn, facts, body.duration)
-    jobs.give_to_request(conn, server, request_id, body.content())
-    return True
+    return jobs.give_to_request(conn, server, request_id, content)
 
 
 def _request_for_job(conn: Connection, facts: Facts) -> str | None:
@@ -179,21 +261,21 @@ def _require_same_place(call: Call, conn: Connection, facts: Facts, request_id: 
     """Refuse a ``wait`` or a ``stay`` that the waiting request cannot take on."""
     server, settings = facts.server, call.services.settings
     seconds = waiting.granted_seconds(conn, server.flavor, body.wait, settings)
-    start = _operation_of(facts, request_id)
+    start = operation_of(facts, request_id)
     if start is None or holds_gpus(server):
         return
     present_wait = start.fields.wait_seconds or waiting.granted_seconds(conn, server.flavor, None, settings)
     has_other_wait = body.wait is not None and seconds != present_wait
-    if has_other_wait or (body.stay and not _stays(start)):
+    if has_other_wait or (body.stay and not stays(start)):
         raise Conflict(
             f"Server {server.display_name} waits with another {'wait' if has_other_wait else 'stay'}."
             " Leave that out to keep its place, or stop the server and submit the job anew."
         ).with_sentence("refused.job_place")
 
 
-def _operation_of(facts: Facts, request_id: str) -> Operation | None:
+def operation_of(facts: Facts, request_id: str) -> Operation | None:
     return next((each for each in facts.unfinished if each.fields.request_id == request_id), None)
 
 
-def _stays(start: Operation) -> bool:
+def stays(start: Operation) -> bool:
     return turns.searches_host(start) and turns.search_of(start).stay

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from ipaddress import IPv4Address, IPv6Address
 from typing import Annotated, Any, Literal
 
-from pydantic import AfterValidator, BeforeValidator, Field, StrictBool, StringConstraints
+from pydantic import AfterValidator, BeforeValidator, Field, StrictBool, StringConstraints, WithJsonSchema
 
 from jetbridge import limits
 from jetbridge.api.compute.job_folders import NewFolder
@@ -31,8 +31,8 @@ from jetbridge.api.fields import _no_boolean as no_boolean
 from jetbridge.api.microversions import Version, check_request
 from jetbridge.db.servers import Changes
 from jetbridge.errors import Invalid
-from jetbridge.model.jobs.job import JobContent
-from jetbridge.model.jobs.job_folder import JobFolder
+from jetbridge.model.jobs import job_variables
+from jetbridge.model.jobs.job import JobContent, JobTerms
 
 MAX_SERVERS = limits.SERVERS.maximum
 MAX_TAGS = limits.SERVER_TAGS.maximum
@@ -241,12 +241,21 @@ def _command(arguments: list[str]) -> list[str]:
     return arguments
 
 
+_VARIABLES_SCHEMA = {"type": "object", "additionalProperties": {"type": "string"}}
+
+
 class NewJob(Body):
     command: Annotated[list[Text], AfterValidator(_command)]
     folder: NewFolder | None = None
+    variables: Annotated[Any, Field(repr=False), WithJsonSchema(_VARIABLES_SCHEMA)] = None
+    resume: StrictBool = False
 
-    def content(self) -> JobContent:
-        return JobContent(self.command, JobFolder(self.folder.name, self.folder.archive) if self.folder else None)
+    def content(self, terms: JobTerms) -> JobContent:
+        """Raises ``Invalid``. The variables are checked here, because a field's error would repeat their values."""
+        if not isinstance(self.variables, dict | None):
+            raise Invalid("Invalid variables: give an object that has each one's name and value.")
+        folder = self.folder.content() if self.folder else None
+        return JobContent(self.command, folder, job_variables.check(self.variables or {}), terms)
 
 
 class CreateServer(Body):

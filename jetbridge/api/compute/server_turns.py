@@ -80,6 +80,8 @@ def power(
             return None
         if job is not None:
             jobs.submit(conn, context, server, job)
+        elif action.workflow.frees_devices:
+            jobs.cancel_following(conn, server)
         if action.claims:
             granted = waiting.granted_seconds(conn, server.flavor, wait, call.services.settings)
             if wait_if_overtaken and wait is None:

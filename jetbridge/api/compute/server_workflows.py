@@ -25,7 +25,7 @@ from jetbridge.model.server import Server
 from jetbridge.model.share import requested_shares
 from jetbridge.model.workflow import ACTIONS, UNCHANGED, Action, Update, storing
 from jetbridge.network.nics import ResolvedNic
-from jetbridge.steps import admission, durations, workflows
+from jetbridge.steps import admission, durations, jobs, workflows
 
 
 def load_for_workflow(call: Call, server_id: str, name: str) -> tuple[Server, RequestSpec]:
@@ -71,6 +71,8 @@ def begin(
         admitted = request_specs.to_json(_within_quota(call, conn, server, action, spec)) if spec else {}
         if action.transition is states.UNSHELVE:
             durations.request(conn, server, stated_seconds)
+        elif action.transition is states.SHELVE:
+            jobs.cancel_following(conn, server)
         return workflows.begin(conn, call.context, server, str(action.kind), update | storing(spec=admitted), step=step)
 
     if spec is not None and ACTIONS[name].claims:

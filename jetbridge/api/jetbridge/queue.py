@@ -26,7 +26,7 @@ from jetbridge.model.admission import cancellable
 from jetbridge.model.operation import Operation
 from jetbridge.rpc.replies import QueuePlace
 from jetbridge.sentences import Sentence
-from jetbridge.steps import notice_events, waiting, workflows
+from jetbridge.steps import jobs, notice_events, waiting, workflows
 from jetbridge.views.queue import QueueEntryView, QueueView
 
 router = APIRouter(prefix=f"{PREFIX}/queue")
@@ -63,6 +63,7 @@ def cancel(key: str, call: ComputeCall) -> Response:
         *_, facts = admit(call, conn, uuid, "cancel")
         waits = cancellable(facts)
         assert waits is not None
+        jobs.cancel_following(conn, facts.server)
         notice_events.wait_cancelled(conn, facts.server, waits, call.context)
         return waiting.cancel(conn, uuid, waits.id, call.services.settings.service_down_time)
 

@@ -22,6 +22,8 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from jetbridge.identity.users import ANONYMOUS
 
 KEY_HEADER = "jetbridge-request-key"
+NOT_KEPT = "reply_is_not_kept"
+"""A route sets this in the request's state if its reply has a secret that must not outlast the request."""
 KEEP_SECONDS = 900.0
 MAX_BYTES = 32 << 20
 """Of all replies. The oldest are forgotten first."""
@@ -130,7 +132,9 @@ class KeepReplies:
             else:
                 body += message.get("body", b"")
                 is_complete = not message.get("more_body")
-            if is_complete:
+            if is_complete and scope["state"].get(NOT_KEPT):
+                self._replies.forget(user, request_id)
+            elif is_complete:
                 self._replies.store(user, Reply(request_id, status, body, headers, target))
             await send(message)
 

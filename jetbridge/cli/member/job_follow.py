@@ -16,11 +16,12 @@ from jetbridge.cli.member.log_stream import GAP, LogStream
 from jetbridge.cli.shared import watch
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell, warn
-from jetbridge.model.jobs.job_report import GUEST_LOG
+from jetbridge.model.jobs.job_report import GUEST_LOG, run_id
 
 if TYPE_CHECKING:
     from jetbridge.cli.shared.service import Service
     from jetbridge.client.api import Client
+    from jetbridge.views.jobs import JobDetail, JobView
 
 HEADER = b"jetbridge-log "
 """As in follow-job.sh."""
@@ -34,9 +35,12 @@ class Follower:
         self._offset: int | None = None
         self._failed_logins = 0
         self._is_complete = False
+        self._turn = 0
 
-    def read_guest(self) -> None:
-        """Print the running job's log until it ends or SSH fails. A later call goes on at the same byte."""
+    def read_guest(self, job: JobView) -> None:
+        """Print the running job's log until its turn ends or SSH fails. A later call goes on at the same byte."""
+        if job["turn"] != self._turn:
+            self._turn, self._failed_logins, self._is_complete = job["turn"], 0, False
         if self._is_complete or self._failed_logins >= MAX_FAILED_LOGINS:
             return
         self._failed_logins += 1
@@ -52,7 +56,8 @@ class Follower:
 
     def _read(self) -> str:
         offset = [] if self._offset is None else [str(self._offset)]
-        with GuestProgram(self._service, self._uuid, "follow-job.sh", self._job_id, *offset) as guest:
+        arguments = [self._job_id, run_id(self._job_id, self._turn), *offset]
+        with GuestProgram(self._service, self._uuid, "follow-job.sh", *arguments) as guest:
             guest.send(b"")
             start = guest.line_with(HEADER)
             if start is None or not start.isdigit():
@@ -66,15 +71,16 @@ class Follower:
                 _print(self._stream.feed(data))
             return guest.finish()
 
-    def print_rest(self, stored: str | None) -> None:
-        if not self._is_complete:
+    def print_rest(self, job: JobDetail) -> None:
+        stored = job["log"]
+        if not self._is_complete or job["turn"] != self._turn:  # a short last turn can pass between two polls
             _print(self._stream.rest(stored) if stored else self._stream.end())
 
 
-def follow_and_exit(service: Service, client: Client, uuid: str, key: str, job_id: str) -> None:
-    follower = Follower(service, uuid, job_id)
-    job = job_result.wait_for_end(client, uuid, key, job_id, while_running=follower.read_guest, option="--follow")
-    follower.print_rest(job["log"])
+def follow_and_exit(service: Service, client: Client, uuid: str, key: str, job: JobDetail) -> None:
+    follower = Follower(service, uuid, job["id"])
+    job = job_result.wait_for_end(client, uuid, key, job, while_running=follower.read_guest, option="--follow")
+    follower.print_rest(job)
     job_result.tell_result(job, key)
     raise typer.Exit(job_result.exit_code(job))
 

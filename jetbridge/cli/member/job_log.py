@@ -30,7 +30,7 @@ def with_guests_log(service: Service, client: Client, uuid: str, key: str, job: 
         if job["ended"]:
             watch.tell(f"SSH could not read the log: {error}")
             return job
-        job = job_result.job_of(client, uuid, key)
+        job = job_result.job_of(client, uuid, key, job["number"])
         if job["ended"]:
             return job
         error.headline = (

@@ -22,7 +22,7 @@ from jetbridge.client.waiting import BOOTING
 
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
-    from jetbridge.views.jobs import JobDetail
+    from jetbridge.views.jobs import JobDetail, JobView
     from jetbridge.views.servers import ServerView
     from jetbridge.views.states import JobStateName
 
@@ -80,31 +80,55 @@ def own_failures_apart(wait: bool) -> Iterator[None]:
         raise
 
 
-def job_of(client: Client, uuid: str, key: str) -> JobDetail:
-    job = client.jobs.show(uuid)
+def job_of(client: Client, uuid: str, key: str, number: int | None = None) -> JobDetail:
+    job = client.jobs.show(uuid, number)
+    if job is None and number is not None:
+        raise CliError(
+            f"server {cell(key)} has no job {number}. `{command_for('jobs', key)}` lists its jobs", NOT_FOUND
+        )
     if job is None:
         raise CliError(f"server {cell(key)} has no job. `{command_for('run', key)} -- COMMAND` submits one", NOT_FOUND)
     return job
 
 
-def report_submitted(client: Client, uuid: str, key: str, job: JobDetail, *, wait: bool, as_json: bool) -> None:
+def report_submitted(client: Client, uuid: str, key: str, job: JobDetail, *, wait: bool, as_json: bool) -> bool:
+    """Return whether the job has or awaits the server's turn, and so waits behind no other job."""
     if wait or job["state"] == "not_run":
-        wait_and_exit(client, uuid, key, job["id"], as_json=as_json)
-    elif as_json:
+        wait_and_exit(client, uuid, key, job, as_json=as_json)
+    current = client.servers.show(uuid)["job"] if job["number"] > 1 and job["state"] == "queued" else None
+    is_listed = current is not None and current["number"] < job["number"]
+    if as_json:
         print_json(job)
+    elif is_listed:
+        typer.echo(f"Job {job['number']} is added. Server {cell(key)} runs it after its earlier jobs.")
+        typer.echo(f"  State:   {command_for('jobs', key)}\n  Output:  {_logs_command(key, job)} --follow")
+        typer.echo(f"  Cancel:  {_cancel_command(key, job)}")
     else:
-        if job["started_at"]:
-            typer.echo(f"The job has started, and you can log out. Server {cell(key)} stops after it.")
-        else:
-            typer.echo(f"The job is submitted. Server {cell(key)} runs it at its turn, and then stops.")
+        typer.echo(_submission(key, job))
         typer.echo(f"  State:   jetbridge list\n  Output:  {command_for('logs', key)} --follow")
-        typer.echo(f"  Cancel:  {command_for('stop', key)}")
+        typer.echo(f"  Cancel:  {_cancel_command(key, job) if job['keep'] else command_for('stop', key)}")
+    return not is_listed
 
 
-def wait_and_exit(client: Client, uuid: str, key: str, job_id: str, *, as_json: bool) -> None:
-    job = wait_for_end(client, uuid, key, job_id)
-    print_result(job, key, as_json=as_json)
-    raise typer.Exit(exit_code(job))
+def _submission(key: str, job: JobDetail) -> str:
+    if not job["started_at"]:
+        return f"The job is submitted. Server {cell(key)} runs it at its turn, and then stops."
+    afterwards = "keeps running" if job["keep"] else "stops"
+    return f"The job has started, and you can log out. Server {cell(key)} {afterwards} after it."
+
+
+def _logs_command(key: str, job: JobDetail) -> str:
+    return f"{command_for('logs', key)} --job {job['number']}"
+
+
+def _cancel_command(key: str, job: JobDetail) -> str:
+    return f"{command_for('jobs', key)} --cancel {job['number']}"
+
+
+def wait_and_exit(client: Client, uuid: str, key: str, job: JobDetail, *, as_json: bool) -> None:
+    ended = wait_for_end(client, uuid, key, job)
+    print_result(ended, key, as_json=as_json)
+    raise typer.Exit(exit_code(ended))
 
 
 def exit_code(job: JobDetail) -> int:
@@ -115,20 +139,22 @@ def wait_for_end(
     client: Client,
     uuid: str,
     key: str,
-    job_id: str,
-    while_running: Callable[[], None] = lambda: None,
+    job: JobDetail,
+    while_running: Callable[[JobView], None] = lambda job: None,
     option: str = "--wait",
+    *,
+    is_quiet: bool = False,
 ) -> JobDetail:
     """Return the ended job. ``while_running`` is called after each poll that finds it running.
 
     ``option`` is the option of `jetbridge logs` that resumes this wait after Ctrl-C.
     """
     try:
-        _until_ended(client, uuid, job_id, while_running)
+        _until_ended(client, uuid, job, while_running, is_quiet=is_quiet)
     except KeyboardInterrupt:
         typer.echo(err=True)
-        again, stop = command_for("logs", key), command_for("stop", key)
-        watch.tell(f"The job goes on. `{again} {option}` waits again, and `{stop}` cancels it.")
+        again, cancel = _logs_command(key, job), _cancel_command(key, job)
+        watch.tell(f"The job goes on. `{again} {option}` waits again, and `{cancel}` cancels it.")
         raise
     except CliError as error:
         if error.code != NOT_FOUND:
@@ -139,12 +165,10 @@ def wait_for_end(
             " moved you to another project, and the job goes on. `jetbridge whoami` shows your project",
             NO_EXIT_CODE,
         ) from None
-    job = job_of(client, uuid, key)
-    if job["id"] != job_id:
-        raise CliError(
-            "a newer job has replaced this one. If this one has run, `jetbridge notices` has its result", NO_EXIT_CODE
-        )
-    return job
+    ended = client.jobs.show(uuid, job["number"])
+    if ended is None or ended["id"] != job["id"]:
+        raise CliError("the service no longer knows this job, as after a restore of its database", NO_EXIT_CODE)
+    return ended
 
 
 def has_unsent_log(job: JobDetail) -> bool:
@@ -167,26 +191,40 @@ def tell_result(job: JobDetail, key: str) -> None:
     watch.tell(job["message"])
     if has_unsent_log(job):
         watch.tell(
-            f"The guest did not send the log, which is {job['log_path']} in the server. `{command_for('logs', key)}`"
+            f"The guest did not send the log, which is {job['log_path']} in the server. `{_logs_command(key, job)}`"
             f" reads it while the server runs, as after `{command_for('start', key)} --without-gpus`."
         )
 
 
-def _until_ended(client: Client, uuid: str, job_id: str, while_running: Callable[[], None]) -> None:
-    """Also wait for the stop that follows the job, so that a script can submit the next one."""
+def _until_ended(
+    client: Client, uuid: str, wanted: JobDetail, while_running: Callable[[JobView], None], *, is_quiet: bool
+) -> None:
+    """Also wait for the stop that follows the job, so that a script can use the server again."""
     told = None
     for server in watch.views(client, uuid):
         job = server["job"]
-        if job is None or job["id"] != job_id or not job["holds_server"]:
+        if job is None or _is_over(client, server, job, wanted):
             return
-        if job["ended"] and server["vm_state"] == "error" and server["task_state"] is None:  # the stop has failed
-            return
-        step, text = _progress(server, "The job has ended, and its server stops." if job["ended"] else job["message"])
-        if step != told:
+        if job["id"] == wanted["id"]:
+            message = "The job has ended, and its server stops." if job["ended"] else job["message"]
+            step, text = _progress(server, message)
+        else:
+            step = text = f"Job {wanted['number']} waits for the server's earlier jobs. Job {job['number']} is first."
+        if step != told and not is_quiet:
             told = step
             watch.tell(text)
-        if job["state"] == "running":
-            while_running()
+        if job["id"] == wanted["id"] and job["state"] == "running":
+            while_running(job)
+
+
+def _is_over(client: Client, server: ServerView, current: JobView, wanted: JobDetail) -> bool:
+    if current["id"] == wanted["id"]:
+        has_failed_stop = current["ended"] and server["vm_state"] == "error" and server["task_state"] is None
+        return has_failed_stop or not current["holds_server"]
+    if current["number"] >= wanted["number"] or not current["following"]:
+        return True
+    listed = watch.read(lambda: client.jobs.show(server["id"], wanted["number"]))
+    return listed is None or not listed["holds_server"]
 
 
 def _progress(server: ServerView, message: str) -> tuple[object, str]:

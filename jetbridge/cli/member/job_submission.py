@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import sys
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 import typer
 
 from jetbridge.cli.member import job_result
 from jetbridge.cli.member.guest_program import GuestProgram
-from jetbridge.cli.shared import own_servers, watch
+from jetbridge.cli.shared import own_servers, running_jobs, watch
 from jetbridge.cli.shared.failures import CliError
 from jetbridge.cli.shared.output import cell
 from jetbridge.cli.shared.sentences import said
@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 READY = b"jetbridge-ready"
 """As in receive-job.sh."""
 _ENDS_TOO = "That also ends its notebooks and other programs."
+_KEEPS_IT = "With --keep, the server would keep running."
 _NO_SCRIPT = "no reply came, so the job does not run. The server keeps running. Submit the job again in 5 minutes."
 _TAKES_PLACE = "With --replace, the job runs at that turn, and the server stops after it."
 
@@ -42,21 +43,25 @@ class Request:
     replace: bool
     yes: bool
     folder: JobFolder | None
+    variables: dict[str, str] = field(repr=False)
+    resume: bool
+    keep: bool
 
 
 def submit(service: Service, client: Client, uuid: str, request: Request) -> JobDetail:
+    if request.keep:
+        return _start_and_keep(service, client, uuid, request)
     try:
         return _queue(client, uuid, request)
     except CliError as error:
         if not (sentence := error.sentence):
             raise
         if sentence["remedy"] == "run_through_ssh":
+            _ask_to_start(client, uuid, request)
             return _start_through_ssh(service, client, uuid, request)
         server = client.servers.show(uuid)
         if sentence["code"] == "refused.job_needs_stop" and _runs_without_gpus(server):
             return _stop_and_queue(client, server, request)
-        if sentence["code"] == "refused.has_job" and server["job"] and server["job"]["state"] == "queued":
-            error.headline = f"{said(sentence)} With --replace, this job takes its place in the queue."
         if sentence["code"] == "refused.waiting" and not request.replace:  # its own advice would cost the place
             error.headline = f"{said(sentence, advice=False)} {_TAKES_PLACE}"
         raise
@@ -71,6 +76,9 @@ def _queue(client: Client, uuid: str, request: Request) -> JobDetail:
         duration=request.duration,
         replace=request.replace,
         folder=request.folder,
+        add=True,
+        resume=request.resume,
+        variables=request.variables,
     )
 
 
@@ -97,21 +105,47 @@ def _stop_and_queue(client: Client, server: ServerDetail, request: Request) -> J
     return _queue(client, server["id"], request)
 
 
-def _start_through_ssh(service: Service, client: Client, uuid: str, request: Request) -> JobDetail:
-    """Log in before the job is recorded, so that a missing key or an unfit guest leaves nothing behind."""
+def _start_and_keep(service: Service, client: Client, uuid: str, request: Request) -> JobDetail:
+    server, name = client.servers.show(uuid), cell(request.name)
+    if running_jobs.has_job(server):
+        jobs = own_servers.command_for("jobs", request.name)
+        raise CliError(f"--keep needs a server without other jobs, and {name} has one. `{jobs}` shows it")
+    if server["vm_state"] != "active":
+        start = own_servers.command_for("start", request.name)
+        raise CliError(
+            f"--keep needs a running server, and {name} is {server['state']}. Leave --keep out, or first run `{start}`"
+        )
+    return _start_through_ssh(service, client, uuid, request)
+
+
+def _ask_to_start(client: Client, uuid: str, request: Request) -> None:
     effect = f"Server {cell(request.name)} is running. The job starts now, and the server stops after it. {_ENDS_TOO}"
-    if request.duration:  # it replaces the present deadline, or is refused
+    if request.resume:
+        effect += " If the turn ends first, the job goes on at the next."
+    elif request.duration:  # it replaces the present deadline, or is refused
         effect += f" If the job still runs after {cell(request.duration)}, the server is stopped, and keeps its disk."
     elif deadline := own_servers.deadline_remark(client, uuid):
         effect += f" The end of its turn also ends the job: {deadline[0].lower()}{deadline[1:]}"
-    _ask(request, effect, "Start the job?")
+    _ask(request, effect if request.resume else f"{effect} {_KEEPS_IT}", "Start the job?")
+
+
+def _start_through_ssh(service: Service, client: Client, uuid: str, request: Request) -> JobDetail:
+    """Log in before the job is recorded, so that a missing key or an unfit guest leaves nothing behind."""
     watch.until_reported(client, uuid)
     with GuestProgram(service, uuid, "receive-job.sh") as guest:
         if guest.line_with(READY) is None:
             raise CliError(f"the job was not submitted, and the server keeps running. SSH says: {guest.finish()}")
         try:
             submitted = client.jobs.submit_through_ssh(
-                uuid, request.command, duration=request.duration, folder=request.folder
+                uuid,
+                request.command,
+                duration=request.duration,
+                folder=request.folder,
+                resume=request.resume,
+                keep=request.keep,
+                variables=request.variables,
+                wait=request.queue,
+                stay=request.stay,
             )
         except OutcomeUnknown as error:  # only the reply has the script that starts the job
             raise CliError(f"{_NO_SCRIPT} The cause: {error.message}", error.code) from None
@@ -126,8 +160,6 @@ def _until_begun(client: Client, uuid: str, name: str, submitted: JobDetail) -> 
     """Return the job once the service has its guest's report, so that the user can rely on it and leave."""
     for server in watch.views(client, uuid):
         job = server["job"]
-        if job is None or job["id"] != submitted["id"]:
-            return submitted
-        if job["state"] != "starting":
+        if job is None or job["id"] != submitted["id"] or job["state"] != "starting":
             break
-    return job_result.job_of(client, uuid, name)
+    return job_result.job_of(client, uuid, name, submitted["number"])

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Annotated, NamedTuple
 
 import typer
 
-from jetbridge.cli.member import job_copy, job_result, launch_recipes, launch_storage, ssh_keys
+from jetbridge.cli.member import job_copy, job_options, job_result, launch_recipes, launch_storage, ssh_keys
 from jetbridge.cli.member.delete import remove
 from jetbridge.cli.member.launch_choices import Choices, Gpu
 from jetbridge.cli.member.launch_recipes import RecipeFlags
@@ -34,6 +34,7 @@ from jetbridge.printable import is_printable
 if TYPE_CHECKING:
     from jetbridge.model.jobs.job_folder import JobFolder
     from jetbridge.views.dry_run import DryRunView
+    from jetbridge.views.jobs import JobDetail
     from jetbridge.views.launch import LaunchFlavor, LaunchImage
     from jetbridge.views.sentences import SentenceView
     from jetbridge.views.servers import ServerView
@@ -62,6 +63,8 @@ class _Request(NamedTuple):
     shares: list[str] | None
     disk: str | None
     without_gpus: bool
+    resume: bool
+    variables: dict[str, str]
     folder: JobFolder | None = None
 
 
@@ -97,6 +100,8 @@ def launch(
         bool, typer.Option("--without-gpus", help="Boot without the GPU and take no turn, to install and upload first.")
     ] = False,
     copy: job_copy.Copy = None,
+    env: job_options.Env = None,
+    resume: job_options.Resume = False,
     share: launch_storage.Share = None,
     disk: launch_storage.Disk = None,
     no_wait: Annotated[bool, typer.Option("--no-wait", help="Return as soon as the request is accepted.")] = False,
@@ -172,6 +177,8 @@ def launch(
         share,
         disk,
         without_gpus,
+        resume,
+        job_options.variables(env),
     )
     _check(request)
     _check_without_gpus(request)
@@ -234,8 +241,15 @@ def _check(request: _Request) -> None:
     durations.check(request.duration)
     if request.public_key is not None and request.key_name is not None:
         raise CliError("give either --key-name or --key-file", USAGE)
+    _check_job(request)
+
+
+def _check_job(request: _Request) -> None:
     if request.command:
         job_result.check_command(request.command)
+    elif request.resume or request.variables:
+        option = "--resume" if request.resume else "--env"
+        raise CliError(f"{option} needs a job. Name its command after --, as in `-- python train.py`", USAGE)
 
 
 def _check_without_gpus(request: _Request) -> None:
@@ -274,13 +288,18 @@ def _require_same_job(client: Client, server: ServerView, request: _Request) -> 
     job = client.jobs.show(server["id"])
     run = own_servers.command_for("run", server["name"])
     rest = "-- COMMAND" if request.folder is None else "--copy FOLDER -- COMMAND"
-    if job is None or job["ended"] or job["command"] != request.command:
+    if job is None or job["ended"] or not _is_same_job(job, request):
         raise CliError(f"that name is taken. `{run} {rest}` runs a job on that server")
     if not job_copy.has_folder(job, request.folder):
         raise CliError(
             f"server {server['name']} has this job with other files. `{run} --replace {rest}` replaces a queued job"
         )
     note(f"server {server['name']} has this job already, and keeps its settings")
+
+
+def _is_same_job(job: JobDetail, request: _Request) -> bool:
+    asked = request.command, request.resume, sorted(request.variables)
+    return (job["command"], job["resume"], job["variables"]) == asked
 
 
 def _restate(client: Client, server: ServerView, request: _Request) -> None:
@@ -337,6 +356,8 @@ def _create(client: Client, choices: Choices, request: _Request) -> ServerView:
             hints=hints,
             job=request.command or None,
             job_folder=request.folder,
+            job_variables=request.variables,
+            resume=request.resume,
             duration=request.duration,
             without_gpus=request.without_gpus,
         )

@@ -10,6 +10,7 @@ from jetbridge.cli.member.notices import print_current
 from jetbridge.cli.shared import guest_state, own_servers
 from jetbridge.cli.shared.options import Json
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
+from jetbridge.cli.shared.running_jobs import state_of
 from jetbridge.cli.shared.sentences import said
 from jetbridge.cli.shared.service import Service, with_service
 from jetbridge.cli.shared.times import table_time
@@ -30,7 +31,8 @@ def list_servers(
     GPUS are those that a server holds now. At its DEADLINE, in your local
     time, it is stopped and keeps its disk. Below the table you see why
     your own servers wait or were stopped, and your unread notices. JOB is the
-    state of a server's latest job, with the exit code of one that failed.
+    state of a server's present or last job, with the exit code of one that
+    failed. `jetbridge jobs` lists all.
 
     [bold]Examples[/bold]
 
@@ -87,7 +89,7 @@ def _job_state(server: ServerView) -> str | None:
     job = server["job"]
     if not job:
         return None
-    return f"failed ({job['exit_code']})" if job["state"] == "failed" else job["state"].replace("_", " ")
+    return state_of(job) + (f", {job['following']} more" if job["following"] else "")
 
 
 def _about_gpus(server: ServerView) -> str:

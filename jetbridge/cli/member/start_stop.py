@@ -42,7 +42,8 @@ def stop(
     Its files stay, and `jetbridge start` brings it back. Programs that run in
     it are ended. If the server waits for a start, it leaves the queue.
     A server that was shut down in another way gives back what it still holds.
-    It asks first if that interrupts a job, or if the server is someone else's.
+    It cancels all of the server's jobs. It asks first if that interrupts a job
+    or cancels several, or if the server is someone else's.
 
     [bold]Examples[/bold]
 
@@ -52,7 +53,10 @@ def stop(
     client = service.connect()
     watch.outlast_outages(client)
     uuid = resolve(client, name, Others.INTERRUPT, yes=yes, job_effect=running_jobs.ENDS).id
-    has_job = running_jobs.has_job(client.servers.show(uuid))
+    seen = client.servers.show(uuid)
+    has_job = running_jobs.has_job(seen)
+    if has_job and seen["job"] and (seen["job"]["following"] or seen["job"]["resume"]):
+        client.jobs.cancel_following(uuid)  # or a turn that is ending now would be followed by another
     try:
         server = watch.Watcher(client, uuid, "Its start is being cancelled.").leave_queue()
     except NeverStarted as error:

@@ -27,6 +27,10 @@ if TYPE_CHECKING:
 Name = Annotated[
     str, typer.Argument(metavar="NAME", help="A server of your project, or an id.", autocompletion=completion.servers)
 ]
+OptionalName = Annotated[
+    str | None,
+    typer.Argument(metavar="[NAME]", help="A server of your project, or an id.", autocompletion=completion.servers),
+]
 Server = Annotated[
     str, typer.Argument(help="Id or name of the server.", metavar="SERVER", autocompletion=completion.servers)
 ]
@@ -96,7 +100,7 @@ def require_consent(client: Client, uuids: list[str], *, yes: bool, job_effect: 
     subject = "those servers"
     if len(affected) == 1:
         subject = f"{cell(theirs[0]['user'])}'s server" if theirs else f"server {cell(found[0]['name'])}"
-    subject = f"{subject}, although a job runs" if ends_job else subject
+    subject = f"{subject}, although {running_jobs.at_stake(found)}" if ends_job else subject
     ask_to_continue(client, subject, found, is_own=not theirs)
 
 
@@ -133,7 +137,7 @@ def require_unchanged(client: Client, confirmed: Sequence[ServerView]) -> None:
 
 def _at_stake(server: ServerView) -> tuple[object, ...]:
     job = server["job"]
-    open_job = (job["id"], job["state"] == "queued") if job and not job["ended"] else None
+    open_job = (job["id"], job["state"] == "queued", job["following"]) if job and not job["ended"] else None
     return server["user_id"], server["project_id"], server["vm_state"], open_job
 
 

@@ -1,8 +1,9 @@
-"""The command that a server runs at its turn."""
+"""The commands that a server runs at its turns."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import builtins
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from jetbridge.client.lost_replies import AcceptedWithoutReply
@@ -11,7 +12,7 @@ from jetbridge.client.session import segment
 
 if TYPE_CHECKING:
     from jetbridge.model.jobs.job_folder import JobFolder
-    from jetbridge.views.jobs import JobDetail, SubmittedJob
+    from jetbridge.views.jobs import JobDetail, JobEntry, SubmittedJob
 
 
 class Jobs(Resource):
@@ -25,42 +26,86 @@ class Jobs(Resource):
         duration: str | None = None,
         replace: bool = False,
         folder: JobFolder | None = None,
+        add: bool = False,
+        resume: bool = False,
+        variables: Mapping[str, str] | None = None,
     ) -> JobDetail:
         """Queue a stopped or shelved server, which runs the command at its turn and then stops.
 
         ``command`` is a list of arguments. ``wait`` shortens its time in the queue, and ``stay`` forbids a move.
-        ``duration`` is how long its turn lasts at most. With ``replace``, it takes the place of a queued job.
+        ``duration`` is how long its turn lasts at most. A server that has a job takes this one with ``add``, at the
+        end of its list, or with ``replace``, in the place of the last job that waits.
+        With ``resume``, it goes on at the next turn if the end of one interrupts it.
         The job runs in a copy of ``folder``, which ``jetbridge.client.job_folder.pack`` makes.
         """
+        request = job_request(command, folder, variables, resume=resume)
         try:
-            return self._post(uuid, command, folder, wait=wait, stay=stay, duration=duration, replace=replace)["job"]
+            return self._post(uuid, request, wait=wait, stay=stay, duration=duration, replace=replace, add=add)["job"]
         except AcceptedWithoutReply:
             if job := self.show(uuid):
                 return job
             raise
 
     def submit_through_ssh(
-        self, uuid: str, command: Sequence[str], *, duration: str | None = None, folder: JobFolder | None = None
+        self,
+        uuid: str,
+        command: Sequence[str],
+        *,
+        duration: str | None = None,
+        folder: JobFolder | None = None,
+        resume: bool = False,
+        keep: bool = False,
+        variables: Mapping[str, str] | None = None,
+        wait: str | None = None,
+        stay: bool = False,
     ) -> SubmittedJob:
-        """Record a job for a server that runs with its GPUs. The caller then runs the result's ``script`` in the guest."""
-        return self._post(uuid, command, folder, duration=duration, through_ssh=True)
+        """Record a job for a server that runs with its GPUs. The caller then runs the result's ``script`` in the guest.
 
-    def _post(self, uuid: str, command: Sequence[str], folder: JobFolder | None, **options: object) -> SubmittedJob:
-        fields, query = job_request(command, folder)
+        With ``keep``, the server keeps running after the job, and needs no GPUs. ``wait`` and ``stay`` are for later turns.
+        """
+        request = job_request(command, folder, variables, resume=resume)
+        return self._post(uuid, request, duration=duration, through_ssh=True, keep=keep, wait=wait, stay=stay)
+
+    def _post(self, uuid: str, request: JobRequest, **options: object) -> SubmittedJob:
+        fields, query = request
         result: SubmittedJob = self._session.post(_path(uuid), fields | options, query=query)
         return result
 
-    def show(self, uuid: str) -> JobDetail | None:
-        """Return the server's latest job, with its command and the end of its log."""
-        job: JobDetail | None = self._session.get_or_none(_path(uuid), "job")
+    def show(self, uuid: str, number: int | None = None) -> JobDetail | None:
+        """Return one of the server's jobs, by default the last submitted, with its command and the end of its log."""
+        path = _path(uuid) if number is None else f"{_path(uuid)}s/{number}"
+        job: JobDetail | None = self._session.get_or_none(path, "job")
         return job
 
+    def list(self, uuid: str | None = None) -> builtins.list[JobEntry]:
+        """Return a server's jobs. Without one, return the project's open jobs, and each server's last five others."""
+        listed: list[JobEntry] = self._session.get(f"{V1}/jobs" if uuid is None else f"{_path(uuid)}s")["jobs"]
+        return listed
 
-def job_request(command: Sequence[str], folder: JobFolder | None) -> tuple[dict[str, object], dict[str, str]]:
+    def cancel(self, uuid: str, number: int) -> None:
+        """Cancel one job. If it runs, its server is stopped. The other jobs go on."""
+        self._session.send("DELETE", f"{_path(uuid)}s/{number}", {})
+
+    def cancel_following(self, uuid: str) -> None:
+        """Cancel the jobs behind the one that has or awaits the server's turn, and let that one not resume."""
+        self._session.send("DELETE", f"{_path(uuid)}s", {})
+
+
+JobRequest = tuple[dict[str, object], dict[str, str]]
+
+
+def job_request(
+    command: Sequence[str],
+    folder: JobFolder | None,
+    variables: Mapping[str, str] | None = None,
+    *,
+    resume: bool = False,
+) -> JobRequest:
     """Return a job's fields, and the query that lets a request have their size."""
+    fields: dict[str, object] = {"command": command, "variables": dict(variables or {}), "resume": resume}
     if folder is None:
-        return {"command": command}, {}
-    return {"command": command, "folder": {"name": folder.name, "archive": folder.archive}}, {"with_folder": "true"}
+        return fields, {}
+    return {**fields, "folder": vars(folder)}, {"with_folder": "true"}
 
 
 def _path(uuid: str) -> str:

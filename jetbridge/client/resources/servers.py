@@ -201,6 +201,8 @@ class Servers(Resource):
         version: str = _OWN_FLAVOR,
         job: Sequence[str] | None = None,
         job_folder: JobFolder | None = None,
+        job_variables: Mapping[str, str] | None = None,
+        resume: bool = False,
         duration: str | None = None,
         without_gpus: bool = False,
     ) -> str:
@@ -208,7 +210,7 @@ class Servers(Resource):
         body: dict[str, Any] = {"server": server, "os:scheduler_hints": hints} if hints else {"server": server}
         query: dict[str, str] = {}
         if job is not None:
-            body["jetbridge:job"], query = job_request(job, job_folder)
+            body["jetbridge:job"], query = job_request(job, job_folder, job_variables, resume=resume)
         if duration is not None:
             body["jetbridge:duration"] = duration
         if without_gpus:

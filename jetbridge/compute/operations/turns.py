@@ -35,6 +35,7 @@ from jetbridge.model.footprint import reduced
 from jetbridge.model.server import Footprint
 from jetbridge.model.verdict import Selection
 from jetbridge.model.workflow import Allocation
+from jetbridge.quota.checks import keep_use
 from jetbridge.steps.runner import StepRun
 
 logger = logging.getLogger(__name__)
@@ -71,6 +72,7 @@ def release_resources(host: AgentHost, run: StepRun, report: Callable[[], None])
 
     def write(tx: HostTransaction) -> bool:
         run.save(tx.conn)
+        _keep_quota_for_next_job(tx.conn, run)
         if has_lost_card:  # a card that has moved is offered at its new address
             tx.follow_ups.add(FollowUp.REFRESH)
         for driver in reversed(drivers):
@@ -86,6 +88,13 @@ def release_resources(host: AgentHost, run: StepRun, report: Callable[[], None])
         except JetbridgeError as error:
             fields = log_fields(context, uuid)
             logger.warning("Could not update Placement after releasing %s; will retry: %s", uuid, error, extra=fields)
+
+
+def _keep_quota_for_next_job(conn: Connection, run: StepRun) -> None:
+    """Keep a colleague from taking the quota between two turns of a list. A start has reserved its own."""
+    job = run.server.job
+    if job is not None and job.needs_another_turn and run.workflow.frees_devices and not run.server.is_released:
+        keep_use(conn, run.server, run.context.request_id)
 
 
 def write_note(host: AgentHost, run: StepRun) -> None:

@@ -1,4 +1,4 @@
-"""A server's job: one command that its guest runs at its turn, after which the server is released. Pure.
+"""A job: one command that a server runs in a turn of its own, after which it is released. Pure.
 
     queued ─> starting ─> running ─> succeeded, failed or interrupted
        └─────────┴─> not_run
@@ -11,15 +11,18 @@ drive. Any other start first takes it off, or fails.
 
 The job of a running server begins as ``starting``, and its owner's client brings it there through SSH. If it is not run,
 the server keeps running.
+
+A server has a list of jobs, which ``db/jobs.py`` explains. One that resumes returns to ``queued``: see ``job_resume.py``.
 """
 
 from __future__ import annotations
 
 import enum
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
+from jetbridge import limits
 from jetbridge.model.guests.recipe_report import FIRST_LINE_WITHIN, NEXT_LINE_WITHIN, RecipeReport
 from jetbridge.model.jobs import job_report
 from jetbridge.model.jobs.job_folder import JobFolder
@@ -72,12 +75,19 @@ class Cause(enum.StrEnum):
     STALLED = "stalled"
     NO_SSH = "ssh-failed"
     NO_HOST_REPLY = "no-host-reply"
+    REPLACED = "replaced"
+    DELETED = "deleted"
+    ACCESS_ENDED = "access-ended"
+    QUOTA = "quota"
+    # Only a job that resumes tells these from a move and a crash.
+    DRAIN = "drain"
+    HOST_RESTART = "host-restart"
 
 
 _REASONS: dict[str, str] = {
     Cause.TIME_LIMIT: "The server's time limit was reached",
     Cause.RESERVATION: "The server's reservation ended",
-    Cause.PREEMPTION: "The server gave way to a request with priority, and has not returned to the queue",
+    Cause.PREEMPTION: "The server gave way to a request with priority",
     Cause.IDLE: "The server was stopped, because it was idle",
     Cause.CANCELLED: "It was cancelled",
     Cause.REBOOT: "The server was rebooted",
@@ -97,11 +107,31 @@ _REASONS: dict[str, str] = {
     Cause.OLD_AGENT: "Jetbridge on the server's host was too old for jobs",
     Cause.NO_REPORT: "The guest reported nothing for 20 minutes. A job needs a cloud image with cloud-init and systemd",
     Cause.STALLED: "The guest's user data or a recipe made no progress for an hour",
-    Cause.NO_SSH: "SSH did not start it within 5 minutes. The server was not stopped",
-    Cause.NO_HOST_REPLY: "The server's host did not answer. The server was not stopped",
+    Cause.NO_SSH: "SSH did not start it within 5 minutes",
+    Cause.NO_HOST_REPLY: "The server's host did not answer",
+    Cause.REPLACED: "A newer job has replaced it",
+    Cause.DELETED: "The server was deleted",
+    Cause.ACCESS_ENDED: "Its owner's access to the project has ended",
+    Cause.QUOTA: "The quota had no room for the server's next turn",
+    Cause.DRAIN: "The server's host was drained",
+    Cause.HOST_RESTART: "The server's host was restarted",
 }
-_LOSE_THE_REPORT = (Cause.CRASH, Cause.HOST_LOST, Cause.DISK_RESTORED)
+_LOSE_THE_REPORT = (Cause.CRASH, Cause.HOST_RESTART, Cause.HOST_LOST, Cause.DISK_RESTORED)
 """After these, a guest may have begun its job unseen."""
+PLANNED_ENDS = (Cause.TIME_LIMIT, Cause.RESERVATION, Cause.PREEMPTION, Cause.DRAIN, Cause.HOST_RESTART)
+"""The ends of a turn that say nothing about the job. Only after these does it resume."""
+_LEAVE_IT_RUNNING = (Cause.NO_SSH, Cause.NO_HOST_REPLY)
+
+
+@dataclass(frozen=True)
+class JobTerms:
+    """How a job takes its turns. ``ServerJob`` has the same fields, and explains them."""
+
+    resume: bool = False
+    keep: bool = False
+    wait_seconds: int | None = None
+    stated_seconds: int | None = None
+    stay: bool = False
 
 
 @dataclass(frozen=True)
@@ -110,6 +140,8 @@ class JobContent:
 
     command: Sequence[str]
     folder: JobFolder | None = None
+    variables: Mapping[str, str] = field(default_factory=dict, repr=False)
+    terms: JobTerms = field(default_factory=JobTerms)
 
 
 @dataclass(frozen=True)
@@ -132,6 +164,29 @@ class ServerJob:
     cause: str | None = None
     through_ssh: bool = False
     turn_seconds: int | None = None
+    number: int = 1
+    following: int = 0  # the jobs that wait behind the current one
+    keep: bool = False  # its end leaves the server running
+    # What each start asks for that the service queues for it.
+    wait_seconds: int | None = None  # None: as long as allowed
+    stated_seconds: int | None = None
+    stay: bool = False
+    # For a job that resumes.
+    resume: bool = False
+    turn: int = 1
+    attempts: int = 1  # the turns that count against its limit
+    ran_before: bool = False  # in an earlier turn
+    interrupted_by: str | None = None  # the cause that ended the previous turn
+    host_boot_id: str | None = None  # when this turn began
+
+    @property
+    def run_id(self) -> str:
+        return job_report.run_id(self.id, self.turn)
+
+    @property
+    def needs_another_turn(self) -> bool:
+        """Whether the server may ask for a turn as soon as this one is over."""
+        return self.is_open and (self.resume or self.following > 0)
 
     @property
     def has_ended(self) -> bool:
@@ -152,13 +207,23 @@ class ServerJob:
 
     @property
     def sentence(self) -> Sentence:
-        reason = None
-        if self.has_ended and self.cause is not None:
-            reason = _REASONS.get(self.cause) or unclosed(job_report.explain(self.cause))
-            if self.through_ssh and self.state is JobState.NOT_RUN and self.cause not in _REASONS:
-                reason += ". The server was not stopped"
+        if self.interrupted_by is not None and self.state is JobState.QUEUED:
+            return Sentence.of("job.resuming", reason=_REASONS[self.interrupted_by])
         is_sent = self.through_ssh and self.state is JobState.STARTING
-        return Sentence.of(f"job.{self.state}", exit_code=self.exit_code, reason=reason, through_ssh=is_sent or None)
+        return Sentence.of(
+            f"job.{self.state}", exit_code=self.exit_code, reason=self._reason(), through_ssh=is_sent or None
+        )
+
+    def _reason(self) -> str | None:
+        if not self.has_ended or self.cause is None:
+            return None
+        reason = _REASONS.get(self.cause) or unclosed(job_report.explain(self.cause))
+        could_have_run_on = self.cause in _LEAVE_IT_RUNNING or self.cause not in _REASONS
+        if self.through_ssh and self.state is JobState.NOT_RUN and could_have_run_on and not self.following:
+            return f"{reason}. The server was not stopped"
+        if self.cause in PLANNED_ENDS and self.attempts >= limits.JOB_ATTEMPTS.maximum:
+            return f"{reason}. It has had the {self.attempts} turns that a job can have"
+        return reason
 
 
 def after_report(job: ServerJob, report: JobReport | None, cause: Cause, now: datetime) -> ServerJob:
@@ -187,9 +252,17 @@ def cut_short(job: ServerJob, cause: Cause, now: datetime) -> ServerJob:
 
 
 def _not_run(job: ServerJob, cause: str | None, now: datetime) -> ServerJob:
-    """A server that ran before the submission keeps its turn, so its job closes without a release."""
-    is_open = job.is_open and not job.through_ssh
+    """A server that ran before the submission keeps its turn, so its job closes without a release, unless one follows."""
+    if job.ran_before:
+        return replace(job, state=JobState.INTERRUPTED, cause=cause, ended_at=now)
+    goes_on = job.following > 0 or (job.resume and cause in PLANNED_ENDS)
+    is_open = job.is_open and (goes_on or not job.through_ssh)
     return replace(job, state=JobState.NOT_RUN, cause=cause, started_at=None, ended_at=now, is_open=is_open)
+
+
+def while_guest_runs(job: ServerJob) -> ServerJob:
+    """Close a job that has ended and is to ``keep`` its server, so that no release follows."""
+    return replace(job, is_open=False) if job.keep and job.has_ended else job
 
 
 def overdue_start(job: ServerJob, boot: RecipeReport | None, now: datetime) -> Cause | None:
@@ -208,4 +281,4 @@ def after_restore(job: ServerJob, now: datetime) -> ServerJob:
     """Since the backup the job may have run, and its owner may have started the server again. So nothing is stopped."""
     if not job.has_ended:
         job = replace(job, state=JobState.UNKNOWN, cause=None, ended_at=now)
-    return replace(job, is_open=False, may_be_on_drive=True)
+    return replace(job, is_open=False, may_be_on_drive=True, following=0)

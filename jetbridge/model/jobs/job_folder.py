@@ -18,10 +18,15 @@ MAX_NAME_BYTES = 255
 
 @dataclass(frozen=True)
 class JobFolder:
-    """``archive`` is a tar file of the folder's contents, compressed with gzip and in Base64. It may hold secrets."""
+    """``archive`` is a tar file of the folder's contents, compressed with gzip and in Base64. It may hold secrets.
+
+    ``commit`` is git's, for the job's history. With ``has_changes``, the files differ from that commit.
+    """
 
     name: str
     archive: str = field(repr=False)
+    commit: str | None = field(default=None, compare=False)
+    has_changes: bool = field(default=False, compare=False)
 
     @property
     def sha256(self) -> str:

@@ -67,6 +67,11 @@ class JobReport(NamedTuple):
     log: bytes = b""
 
 
+def run_id(job_id: str, turn: int) -> str:
+    """Return the name under which a guest runs and reports one turn of a job. It runs no name twice."""
+    return job_id if turn == 1 else f"{job_id}-{turn}"
+
+
 def read_report(console: bytes, job_id: str) -> JobReport | None:
     """Return the job's report, or None if the guest has not mentioned the job. The first result counts."""
     start = re.escape(f"{PREFIX} {job_id} ")

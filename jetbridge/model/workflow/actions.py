@@ -21,6 +21,7 @@ from jetbridge.model.workflow.released import CLAIM_AND_RESCUE, CLAIM_AND_START,
 from jetbridge.model.workflow.table import WORKFLOWS
 
 RUN_JOB, RUN_JOB_THROUGH_SSH, REPLACE_JOB = "run-job", "run-job-through-ssh", "replace-job"
+RUN_JOB_AND_KEEP, ADD_JOB, CANCEL_JOB = "run-job-and-keep", "add-job", "cancel-job"
 SET_DURATION = "set-duration"
 
 
@@ -168,6 +169,9 @@ ACTIONS: Mapping[str, Action] = {
     CHANGE_FIRMWARE: _starts(CHANGE_FIRMWARE),
     SET_DURATION: Action(replace(AT_ANY_TIME, rule="jetbridge:servers:duration")),
     RUN_JOB_THROUGH_SSH: Action(Needs(rule=_JOB_RULE), states.RUN_JOB_THROUGH_SSH, runs_job=True),
+    RUN_JOB_AND_KEEP: Action(Needs(rule=_JOB_RULE), states.RUN_JOB_AND_KEEP, runs_job=True),
+    ADD_JOB: Action(replace(AT_ANY_TIME, rule=_JOB_RULE), states.ADD_JOB, runs_job=True),
+    CANCEL_JOB: Action(replace(AT_ANY_TIME, rule=f"{SERVERS_RULE}:stop")),
     REPLACE_JOB: Action(replace(AT_ANY_TIME, rule=_JOB_RULE), states.REPLACE_JOB, runs_job=True),
     "stop-and-release": replace(
         _where(lambda server: server.launched_at, _RELEASING_STOP, _starts("stop")), requests=("jetbridge:stop",)

@@ -75,7 +75,8 @@ def _find_host(claim: str) -> dict[str, WorkflowStep]:
 
 
 def _returns_to_queue(server: Server, details: Details) -> bool:
-    return details.preempted and server.is_released and not (details.cancelled or is_deleting(server))
+    is_withdrawn = details.cancelled or is_deleting(server)
+    return details.preempted and server.is_released and not (is_withdrawn or server.has_open_job)
 
 
 _GIVE_BACK = {"give-back": Step(SOURCE, UPDATE_ALLOCATION, on_error=UPDATE_ALLOCATION, if_down=UPDATE_ALLOCATION)}

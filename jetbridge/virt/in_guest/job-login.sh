@@ -1,7 +1,7 @@
 #!/bin/sh
 # Starts a job's command in the environment of the login user's interactive shell. It runs as that user.
 # Usage: job-login.sh SHELL LOG IDLE_SECONDS, in a folder that has the files `command` and `background`. With `copy-name`,
-# `copy.tar.gz` and `unpack.py`, the command runs in a folder that is first unpacked.
+# the command runs in that folder. `unpack.py` first unpacks any `copy.tar.gz` there, and `unpacked` then records that.
 
 shell=$1
 folder=${0%/*}
@@ -13,8 +13,9 @@ if [ -n "${3-}" ] && [ -x /usr/bin/python3 ]; then
     exec "$folder/watch" -I -S "$folder/background" "$folder/left-work" "$3" /bin/sh "$0" "$1" "$2"
 fi
 
-if [ -e "$folder/copy-name" ]; then
+if [ -e "$folder/copy.tar.gz" ]; then
     python3 -I "$folder/unpack.py" "$folder/copy.tar.gz" "$HOME/$(cat "$folder/copy-name")" || exit
+    [ ! -e "$folder/unpacked" ] || { sync && echo yes >"$folder/unpacked" && sync; } || exit
     rm "$folder/copy.tar.gz"
 fi
 

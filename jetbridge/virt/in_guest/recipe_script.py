@@ -10,6 +10,7 @@ import base64
 import re
 import shlex
 from collections.abc import Mapping, Sequence
+from types import MappingProxyType
 from typing import NamedTuple
 
 from jetbridge.model.guests import cuda, recipe_report, recipes
@@ -36,12 +37,17 @@ class Downloads(NamedTuple):
 
 
 class GuestJob(NamedTuple):
-    """A command that runs after the recipes. A guest runs no ``id`` twice, and no job without its ``shares``."""
+    """A command that runs after the recipes. A guest runs no ``id`` twice, and no job without its ``shares``.
+
+    The turns of a job that resumes have an ``id`` each, and share the log and the folder of the job ``resumes``.
+    """
 
     id: str
     command: Sequence[str]
     folder: JobFolder | None = None
     shares: Sequence[str] = ()
+    variables: Mapping[str, str] = MappingProxyType({})
+    resumes: str | None = None
 
 
 def recipe_script(
@@ -103,11 +109,14 @@ def recipe_script(
 def _job_settings(job: GuestJob | None) -> dict[str, str]:
     """Return what differs between jobs. Each value is one word, so that its line can be found and removed."""
     folder = job.folder if job else None
+    exports = "".join(f"export {name}={shlex.quote(value)}\n" for name, value in job.variables.items()) if job else ""
     return {
         "job_id": job.id if job else "",
         "job_command": base64.b64encode(shlex.join(job.command).encode()).decode() if job else "",
         "job_copy_name": base64.b64encode(folder.name.encode()).decode() if folder else "",
         "job_archive": folder.archive if folder else "",
+        "job_variables": base64.b64encode(exports.encode()).decode(),
+        "job_resumes": (job.resumes or "") if job else "",
     }
 
 

@@ -30,6 +30,8 @@ job_id=
 job_command=
 job_copy_name=
 job_archive=
+job_variables=
+job_resumes=
 job_shares=
 share_folder=
 job_prefix=
@@ -135,7 +137,7 @@ is_boot='' is_replacing='' future_card='' has_lists='' named=''
 case ${1-} in
 hook) # The boot waits for this part.
     [ -d "$root/run/systemd/system" ] && [ ! -e "$root$script" ] || exit 0
-    mkdir -p "$results" && cp "$0" "$root$script" || exit
+    mkdir -p "$results" && (umask 077 && cp "$0" "$root$script") || exit # a job's variables may be secrets
     for recipe in $chosen; do echo waiting >"$results/$recipe"; done
     report boot waiting
     guard_services
@@ -153,8 +155,8 @@ image-script) run_image_script "$2"; exit ;;
 container-toolkit) install_container_toolkit; exit ;;
 watch-disk) while sleep 20; do check_disk; done; exit ;;
 job-stopping) stop_job; exit 0 ;;
-job-ended) report_job_end; forget_crash_report; exit 0 ;;
-job-now) start_job_now; exit 0 ;;
+job-ended) forget_variables; report_job_end; forget_crash_report; exit 0 ;;
+job-now) start_job_now; [ ! -s "$job_marker" ] || forget_variables; exit 0 ;;
 job-crashed) report_earlier_job; forget_crash_report; exit 0 ;;
 esac
 for word in "$@"; do

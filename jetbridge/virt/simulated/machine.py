@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import threading
 import time
+import uuid
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
@@ -208,6 +209,9 @@ class SimulatedMachine:
                 mdev.active = mdev.autostart
             self._stop_orphaned_mdevs()
             state.drivers, state.files, state.booted_at = {}, {}, time.time()
+
+    def boot_id(self) -> str:
+        return str(uuid.uuid5(uuid.NAMESPACE_DNS, f"{self.host} {self.state.booted_at}"))
 
     def uptime(self) -> float:
         if self.state.booted_at is None:

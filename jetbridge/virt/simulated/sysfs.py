@@ -32,6 +32,8 @@ class SysfsSource(Protocol):
 
     def uptime(self) -> float: ...
 
+    def boot_id(self) -> str: ...
+
     def iommu_address_bits(self) -> int | None: ...
 
     def parts(self) -> Mapping[str, Part]: ...
@@ -120,6 +122,8 @@ class SimulatedHostFiles:
     def read_text(self, path: str) -> str | None:
         if path == "/proc/uptime":
             return f"{self._source.uptime():.2f} 0.00\n"
+        if path == "/proc/sys/kernel/random/boot_id":
+            return f"{self._source.boot_id()}\n"
         if path == "/proc/loadavg":  # simulated guests use no CPU
             return "0.00 0.00 0.00 1/1 1\n"
         node = self._find(path)

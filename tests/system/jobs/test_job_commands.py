@@ -212,7 +212,6 @@ def test_run_stops_a_server_without_gpus_only_for_a_job_that_is_accepted(site):
     assert site.view("train")["vm_state"] == "active"
 
     site.type("run", "train", "--", "false", answers="y\n")
-    assert "--replace" in site.type("run", "train", "--", "true", code=1).err
     site.type("run", "train", "--replace", "--", "true")
     site.type("stop", "other", user="bo")
     assert "is simulated" in site.type("logs", "train", "--follow").out
@@ -280,7 +279,7 @@ def test_ctrl_c_names_the_command_that_resumes_the_same_wait(site, option):
     with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as waiting:
         waiting.stderr.readline()
         waiting.send_signal(signal.SIGINT)
-        assert f"`jetbridge logs train {option}` waits again" in waiting.stderr.read()
+        assert f"`jetbridge logs train --job {job(site)['number']} {option}` waits again" in waiting.stderr.read()
     assert job(site)["state"] == "queued"
 
 
@@ -305,3 +304,46 @@ def test_ctrl_c_names_the_command_that_resumes_the_same_wait(site, option):
 def test_a_slip_is_refused_before_it_waits_for_a_turn(site, words, advice):
     assert advice in site.type(*words, code=2).err
     assert site.names() == []
+
+
+@pytest.mark.slow
+def test_a_member_lists_reads_and_cancels_experiments_with_their_commits(site, tmp_path, monkeypatch):
+    def git(*words):
+        command = ["git", "-c", "user.name=A", "-c", "user.email=a@example.org", "-C", folder, *words]
+        return subprocess.check_output(command, text=True)
+
+    (folder := tmp_path / "code").mkdir()
+    (folder / "train.py").write_text("1")
+    for words in (["init"], ["add", "."], ["commit", "-m", "Begin"]):
+        git(*words)
+    commit = git("rev-parse", "--short=8", "HEAD").strip()
+    monkeypatch.setenv("HF_TOKEN", "s3cret")
+    site.type("launch", "train", "--copy", folder, "--resume", "--env", "HF_TOKEN", "--", "sleep", "infinity")
+    site.cloud.until(lambda: job(site)["state"] == "running", "the job runs")
+    assert (job(site)["resume"], job(site)["variables"]) == (True, ["HF_TOKEN"])
+    (folder / "train.py").write_text("2")
+    for command in ("false", "echo", "true"):
+        added = site.type("run", "train", "--copy", folder, "--", command).out
+    assert "jetbridge jobs train --cancel 4" in added
+    assert "running, 3 more" in site.type("list").out
+    assert "without other jobs" in site.type("run", "train", "--keep", "--", "true", code=1).err
+    with monkeypatch.context() as terminal:
+        terminal.setattr(type(sys.stdout), "isatty", lambda self: True, raising=False)
+        assert "the 3 jobs behind job 1" in site.type("stop", "train", answers="n\n", code=1).err
+    site.type("jobs", "train", "--cancel", "3", user="ali", code=2)
+
+    site.type("jobs", "train", "--cancel", "3")
+    site.type("jobs", "train", "--cancel", "1", "--yes")
+    site.type("logs", "train", "--job", "2", "--wait", code=1)
+    site.type("logs", "train", "--wait")
+    rows = site.type("jobs", "train").out.splitlines()[1:]
+    assert [row.split()[1] for row in rows] == ["interrupted", "failed", "not", "succeeded"]
+    assert (f"{commit} " in rows[0], f"{commit}+" in rows[1]) == (True, True)
+    assert len(json.loads(site.type("jobs", "--json", user="ali").out)) == 4
+    assert "has no jobs" in site.type("jobs", user="bo").err
+    site.type("logs", "train", "--job", "5", code=3)
+
+
+@pytest.mark.parametrize("options", [["--env", "UNSET_NAME"], ["--env", "s3-cret"], ["--keep", "--resume"]])
+def test_wrong_options_of_a_job_are_refused_before_any_request(site, options):
+    assert "s3-cret" not in site.type("run", "missing", *options, "--", "true", code=2).err

@@ -92,7 +92,7 @@ def test_the_files_of_a_launch_are_private_and_leave_with_the_jobs_end(site, cap
     def tables_with_files():
         return [name for name in metadata.tables if folder.archive in repr(site.cloud.sql(f"SELECT * FROM {name}"))]
 
-    assert tables_with_files() == ["job_folders"]
+    assert tables_with_files() == ["job_archives"]
     shown = repr([site.ok("GET", f"/jetbridge/v1/servers/{server}{path}") for path in ("", "/journey", "/xml")])
     assert "my code" not in shown + caplog.text
     assert folder.archive[16:48] not in shown + caplog.text + repr(job(site))

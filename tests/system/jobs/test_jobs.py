@@ -265,8 +265,11 @@ def test_the_command_and_the_log_stay_in_the_project_and_go_with_the_server(site
     console = site.ok("POST", f"/servers/{server}/action", {"os-getConsoleOutput": {}})["output"]
     assert base64.b64encode(b"s3cret").decode() not in console
     assert "s3cret" not in repr(site.ok("GET", f"/jetbridge/v1/servers/{server}/journey")) + repr(site.view(server))
-    assert tables_with(site, "s3cret") == ["job_texts"]
+    assert tables_with(site, "s3cret") == ["server_jobs"]
     site.remove(server)
+    assert tables_with(site, "s3cret") == ["server_jobs"]  # for an undelete
+    site.ok("POST", f"/servers/{server}/action", {"forceDelete": None}, "ana")
+    site.pass_time(minutes=2)
     assert tables_with(site, "s3cret") == []
 
 

@@ -66,6 +66,10 @@ def start(cloud, request, *, sends=False):
 
 
 DROPPED_COLUMNS = {"builds": "alternates", "volume_folders": "old_agent", "wireguard_peers": "level"}
+MOVED_TABLES = {
+    "job_texts": "server_jobs",
+    "job_folders": "(SELECT *, folder_name AS name FROM server_jobs JOIN job_archives USING (instance_uuid))",
+}
 
 
 @each_release
@@ -79,16 +83,19 @@ def test_the_migrations_keep_every_stored_value(tmp_path, release):
     for table, dropped in DROPPED_COLUMNS.items():
         columns[table] = [name for name in columns[table] if name != dropped]
 
-    def rows():
+    def rows(moved):
         with closing(sqlite3.connect(file)) as database:
-            queries = {table: f"SELECT [{'], ['.join(names)}] FROM [{table}]" for table, names in columns.items()}
+            sources = {table: moved.get(table, f"[{table}]") for table in columns}
+            queries = {
+                table: f"SELECT [{'], ['.join(names)}] FROM {sources[table]}" for table, names in columns.items()
+            }
             return {table: set(database.execute(query)) for table, query in queries.items()}
 
-    before = rows()
+    before = rows({})
     with closing(Database(f"sqlite:///{file}")) as database:
         database.upgrade()
     assert cloud.sql("SELECT version_num FROM alembic_version") == [(HEAD,)]
-    assert rows() == before
+    assert rows(MOVED_TABLES) == before
 
 
 @on_every_database

@@ -4,6 +4,7 @@ import base64
 import json
 from collections import Counter
 
+from jetbridge.model.jobs.job_report import run_id
 from jetbridge.virt.in_guest.recipe_script import job_on
 from tests.system.support import recipes
 from tests.system.support.moves import Guest
@@ -25,7 +26,7 @@ def folder_on_drive(cloud, server):
 
 
 def stored_folders(cloud):
-    return cloud.sql("SELECT COUNT(*) FROM job_folders")[0][0]
+    return cloud.sql("SELECT COUNT(*) FROM job_archives")[0][0]
 
 
 def print_result(console, job_id, result, log=b""):
@@ -85,6 +86,33 @@ class Jobs(Notices):
 
     def job(self, server, user="ana"):
         return self.ok("GET", job_path(server), user=user)["job"]
+
+    def add(self, server, *command, **more):
+        """Add a job to the server's list, and return its number."""
+        return self.submit(server, *command, add=True, **more).raise_for_status().json()["job"]["number"]
+
+    def history(self, server, user="ana"):
+        """Return each job's state and cause, by number."""
+        listed = self.ok("GET", f"{job_path(server)}s", user=user)["jobs"]
+        return [(job["state"], job["cause"]) for job in listed]
+
+    def until_current(self, server, number, state, turn=1):
+        def is_there():
+            view = self.view(server)
+            job = view["job"]
+            if job["state"] == "starting" and view["task_state"] is None:
+                self.cloud.update_resources(view["host"])  # it would read the console seconds later
+            return (job["number"], job["state"], job["turn"]) == (number, state, turn)
+
+        self.cloud.until(is_there, f"job {number} is {state} in turn {turn}", lambda: self.view(server))
+        if state == "running":
+            Guest(self.cloud, server).wait_stable()
+
+    def finish(self, server, result="exited 0"):
+        """Let the server's running job end."""
+        view = self.view(server)
+        print_result(self.console(server), run_id(view["job"]["id"], view["job"]["turn"]), result, b"done")
+        self.cloud.update_resources(view["host"])
 
     def console(self, server):
         return Guest(self.cloud, server).disk.with_name("console.log")

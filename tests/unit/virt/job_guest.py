@@ -14,11 +14,16 @@ class JobGuest(Guest):
         super().__init__(root)
         self.write("etc/passwd", f"{getpass.getuser()}:x:1000:1000::/home:/bin/bash\n")
 
-    def start(self, *command, job_id="one", chosen=(), accepts_nvidia=True, folder=None):
+    def start(self, *command, job_id="one", chosen=(), accepts_nvidia=True, folder=None, resumes=None):
         """Boot, and return whether the job's unit was started."""
         subprocess.run("rm -rf run/jetbridge*", shell=True, cwd=self.root, check=True)
         for stage in ("hook", "boot"):
-            self.run(stage, chosen=chosen, job=GuestJob(job_id, command, folder), accepts_nvidia=accepts_nvidia)
+            self.run(
+                stage,
+                chosen=chosen,
+                job=GuestJob(job_id, command, folder, resumes=resumes),
+                accepts_nvidia=accepts_nvidia,
+            )
         return "start --no-block jetbridge-job" in self.read("calls")
 
     @property

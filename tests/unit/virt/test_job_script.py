@@ -248,3 +248,26 @@ def test_a_report_is_bounded():
 def test_a_log_is_shown_as_text():
     log = b"\x1b[31mred\x1b[0m\r\n 1%\r99%\n\x1b]0;title\x07a\tb\x00\x1b\xc2\x9b\xff"
     assert log_text(log) == "red\n99%\na\tb   \ufffd"
+
+
+def test_variables_arrive_as_given_and_leave_the_guest_with_the_job(guest):
+    variables = {f"V{number}": word for number, word in enumerate(ODD_WORDS)}
+    command = ("sh", "-c", "printf '<%s>' " + " ".join(f'"${name}"' for name in variables))
+    job = GuestJob("one", command, variables=variables)
+    for stage in ("hook", "boot"):
+        guest.run(stage, chosen=(), job=job)
+    script = guest.root / "run/jetbridge-recipes"
+    assert script.stat().st_mode & 0o077 == 0
+
+    assert guest.finish().log == "".join(f"<{word}>" for word in ODD_WORDS).encode()
+    assert "\njob_variables=\n" in script.read_text()
+    assert not (guest.root / "run/jetbridge-job/command").exists()
+
+
+def test_the_turns_of_a_job_share_its_log_and_unpack_its_folder_once(guest, tmp_path_factory):
+    (source := tmp_path_factory.mktemp("code") / "train.py").write_text("")
+    folder = pack(source.parent, mirror=True).folder
+    for run_id in ("one-0", "one-1", "one"):
+        guest.start("sh", "-c", "echo x >>checkpoint; wc -l <checkpoint", job_id=run_id, folder=folder, resumes="job")
+        result = guest.finish()
+    assert result.log.split()[-3:] == [b"1", b"2", b"3"]

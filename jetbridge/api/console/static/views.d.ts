@@ -78,6 +78,7 @@ type Results = {
   "POST /jetbridge/v1/imports": ImportResult;
   "GET /jetbridge/v1/inheritance": InheritanceView;
   "POST /jetbridge/v1/invitations/redeem": UserResult;
+  "GET /jetbridge/v1/jobs": JobList;
   "GET /jetbridge/v1/launch-options": LaunchOptions;
   "GET /jetbridge/v1/network": NetworkView;
   "POST /jetbridge/v1/network/adopt": NetworkAdoption;
@@ -121,6 +122,8 @@ type Results = {
   "POST /jetbridge/v1/servers/{}/flavor-size": FlavorSize;
   "POST /jetbridge/v1/servers/{}/job": SubmittedJob;
   "GET /jetbridge/v1/servers/{}/job": JobResult;
+  "GET /jetbridge/v1/servers/{}/jobs": JobList;
+  "GET /jetbridge/v1/servers/{}/jobs/{}": JobResult;
   "GET /jetbridge/v1/servers/{}/journey": ServerJourneys;
   "GET /jetbridge/v1/servers/{}/load": LoadHistory;
   "POST /jetbridge/v1/servers/{}/load": ServerLoad;
@@ -1270,25 +1273,64 @@ type InvitedUser = {
 
 type JobDetail = {
   id: string;
+  number: number;
   state: "queued" | "starting" | "running" | "succeeded" | "failed" | "interrupted" | "not_run" | "unknown";
   ended: boolean;
   holds_server: boolean;
   exit_code: number | null;
   cause: string | null;
   message: string;
+  resume: boolean;
+  turn: number;
+  keep: boolean;
+  following: number;
   submitted_at: string | null;
   started_at: string | null;
   ended_at: string | null;
+  server_id: string;
+  server_name: string;
   command: string[];
+  variables: string[];
   folder: JobFolderView | null;
+  commit: string | null;
+  has_changes: boolean;
   log: string | null;
   log_path: string;
   grace_seconds: number;
 };
 
+type JobEntry = {
+  id: string;
+  number: number;
+  state: "queued" | "starting" | "running" | "succeeded" | "failed" | "interrupted" | "not_run" | "unknown";
+  ended: boolean;
+  holds_server: boolean;
+  exit_code: number | null;
+  cause: string | null;
+  message: string;
+  resume: boolean;
+  turn: number;
+  keep: boolean;
+  following: number;
+  submitted_at: string | null;
+  started_at: string | null;
+  ended_at: string | null;
+  server_id: string;
+  server_name: string;
+  command: string[];
+  variables: string[];
+  folder: JobFolderView | null;
+  commit: string | null;
+  has_changes: boolean;
+};
+
 type JobFolderView = {
   name: string;
   sha256: string;
+};
+
+type JobList = {
+  jobs: JobEntry[];
 };
 
 type JobResult = {
@@ -1297,12 +1339,17 @@ type JobResult = {
 
 type JobView = {
   id: string;
+  number: number;
   state: "queued" | "starting" | "running" | "succeeded" | "failed" | "interrupted" | "not_run" | "unknown";
   ended: boolean;
   holds_server: boolean;
   exit_code: number | null;
   cause: string | null;
   message: string;
+  resume: boolean;
+  turn: number;
+  keep: boolean;
+  following: number;
   submitted_at: string | null;
   started_at: string | null;
   ended_at: string | null;

@@ -69,7 +69,8 @@ class Checks:
 
     def _require_givable(self, server: Server) -> None:
         """Only the admin can tell whether a job is still wanted, so the plan does not end it."""
-        if server.has_open_job and not server.outlives_job:
+        has_more_to_run = server.job is not None and server.job.needs_another_turn
+        if has_more_to_run or (server.has_open_job and not server.outlives_job):
             raise Conflict(
                 f"It has a job. Repeat this when the job has ended, or cancel it with `jetbridge stop {server.uuid}`."
             )

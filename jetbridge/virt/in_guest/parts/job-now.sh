@@ -4,9 +4,9 @@ crash_unit=$root/etc/systemd/system/jetbridge-job-crash.service
 crash_link=$root/etc/systemd/system/multi-user.target.wants/jetbridge-job-crash.service
 crash_script=$root/var/lib/jetbridge-jobs/report-crash.sh
 
-# A crash prints no result, and the guest may boot again without its host's notice. The copy lacks the job's command and files.
+# A crash prints no result, and the guest may boot again without its host's notice. The copy lacks the job's command, files and variables.
 report_at_next_boot() {
-    mkdir -p "${crash_script%/*}" "${crash_link%/*}" && sed -E '/^job_(command|copy_name|archive)=/d' "$0" >"$crash_script" || return
+    mkdir -p "${crash_script%/*}" "${crash_link%/*}" && sed -E '/^job_(command|copy_name|archive|variables)=/d' "$0" >"$crash_script" || return
     cat >"$crash_unit" <<END || return
 [Unit]
 Description=Reports a job of Jetbridge that a crash has ended

@@ -2,7 +2,8 @@
 # The guest never powers off by itself: the host stops it after the result.
 
 job_marker=$root/var/lib/jetbridge-jobs/$job_id
-job_log=$root/var/log/jetbridge-jobs/$job_id.log
+job_log=$root/var/log/jetbridge-jobs/${job_resumes:-$job_id}.log
+job_unpacked=$root/var/lib/jetbridge-jobs/$job_resumes.unpacked
 job_folder=$root/run/jetbridge-job
 job_script=$root$script
 
@@ -44,10 +45,20 @@ write_job_files() {
     case $shell in '' | *csh) shell=/bin/sh ;; esac # csh takes no command as a login shell
     install -d -m 700 -o "$login" "$job_folder" && printf %s "$job_login" >"$job_folder/login" || return
     printf %s "$job_background" >"$job_folder/background" || return
-    { printf 'exec '; echo "$job_command" | base64 -d; } >"$job_folder/command" || return
+    { echo "$job_variables" | base64 -d; printf 'exec '; echo "$job_command" | base64 -d; } >"$job_folder/command" || return
     [ -n "$job_archive" ] || return 0
-    printf %s "$job_unpack" >"$job_folder/unpack.py" && echo "$job_copy_name" | base64 -d >"$job_folder/copy-name" &&
-        echo "$job_archive" | base64 -d >"$job_folder/copy.tar.gz"
+    echo "$job_copy_name" | base64 -d >"$job_folder/copy-name" || return
+    if [ -n "$job_resumes" ]; then # a second copy could move the job's checkpoint aside
+        [ ! -s "$job_unpacked" ] || return 0
+        install -m 600 -o "$login" /dev/null "$job_unpacked" && ln -sf "$job_unpacked" "$job_folder/unpacked" || return
+    fi
+    printf %s "$job_unpack" >"$job_folder/unpack.py" && echo "$job_archive" | base64 -d >"$job_folder/copy.tar.gz"
+}
+
+# The server may keep running after its job. sed writes a new file, so this shell reads on in the old one.
+forget_variables() {
+    rm -f "$job_folder/command"
+    sed -i 's/^job_variables=.*/job_variables=/' "$0"
 }
 
 # At a shutdown, the units in After= stay until the job has saved its checkpoint.
@@ -78,8 +89,9 @@ END
 
 # The marker is on the disk before the command starts, so no later boot repeats the job.
 mark_job() {
-    mkdir -p "${job_marker%/*}" "${job_log%/*}" && touch "$job_marker" &&
-        install -m 600 -o "$login" /dev/null "$job_log" && ln -sf "$job_log" "$root$job_link" && sync
+    mkdir -p "${job_marker%/*}" "${job_log%/*}" && touch "$job_marker" || return
+    [ -e "$job_log" ] || install -m 600 -o "$login" /dev/null "$job_log" || return # each turn of a job adds to it
+    ln -sf "$job_log" "$root$job_link" && sync
 }
 
 # start_job [now]. The argument is for a guest that ran before its job.

@@ -1,0 +1,124 @@
+"""jetbridge jobs: what waits, runs and has run."""
+
+from __future__ import annotations
+
+import shlex
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from jetbridge.cli.member import job_result
+from jetbridge.cli.shared import own_servers, watch
+from jetbridge.cli.shared.failures import USAGE, CliError
+from jetbridge.cli.shared.options import Json
+from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
+from jetbridge.cli.shared.own_servers import Others, Yes, command_for, resolve
+from jetbridge.cli.shared.running_jobs import state_of
+from jetbridge.cli.shared.service import Service, with_service
+from jetbridge.cli.shared.times import table_time
+
+if TYPE_CHECKING:
+    from jetbridge.client.api import Client
+    from jetbridge.views.jobs import JobDetail, JobEntry
+
+_OPTIONAL = ("SUBMITTED", "STARTED")
+_COMMIT_CHARACTERS = 8
+_COMMAND_CHARACTERS = 200
+
+
+@with_service
+def jobs(
+    service: Service,
+    name: own_servers.OptionalName = None,
+    cancel: Annotated[
+        int | None, typer.Option(metavar="NUMBER", min=1, help="Cancel this job. The server's others go on.")
+    ] = None,
+    as_json: Json = False,
+    yes: Yes = False,
+) -> None:
+    """List the jobs that wait, run and have run.
+
+    Without a server, it shows your project's jobs that wait or run, and each
+    server's last five that have ended. A server keeps its last 200.
+
+    COMMIT is that of the folder which --copy has sent. With +, the folder
+    also had uncommitted changes. Times are local.
+
+    [bold]Examples[/bold]
+
+      jetbridge jobs train
+
+      jetbridge jobs train --cancel 3
+
+      jetbridge jobs train --json | jq '.[] | {number, exit_code, commit}'
+    """
+    if cancel is not None and name is None:
+        raise CliError(f"name the job's server, as in `jetbridge jobs train --cancel {cancel}`", USAGE)
+    client = service.connect()
+    uuid = None if name is None else resolve(client, name, Others.REFUSE).id
+    if name is not None and uuid is not None and cancel is not None:
+        _cancel(service, client, uuid, name, cancel, yes=yes, as_json=as_json)
+    elif as_json:
+        print_json(client.jobs.list(uuid))
+    else:
+        _print_list(client.jobs.list(uuid), name)
+
+
+def _print_list(listed: list[JobEntry], name: str | None) -> None:
+    headings: tuple[str, ...] = ("JOB", "STATE", "SUBMITTED", "STARTED", "ENDED", "COMMIT", "COMMAND")
+    if name is None:
+        rows = [(job["server_name"], *_row(job)) for job in listed]
+        empty = "Your project has no jobs. `jetbridge run NAME -- COMMAND` submits one."
+        print_table(("SERVER", *headings), rows, empty=empty, optional=_OPTIONAL)
+        return
+    empty = f"Server {cell(name)} has no jobs. `{command_for('run', name)} -- COMMAND` submits one."
+    print_table(headings, [_row(job) for job in listed], empty=empty, optional=_OPTIONAL)
+    for job in listed:
+        if not job["ended"] and job["turn"] > 1 and job["state"] == "queued":
+            note(f"job {job['number']}: {cell(job['message'])}")
+
+
+def _row(job: JobEntry) -> tuple[str | None, ...]:
+    times = (job["submitted_at"], job["started_at"], job["ended_at"])
+    commit = job["commit"] and job["commit"][:_COMMIT_CHARACTERS] + ("+" if job["has_changes"] else "")
+    command = shlex.join(job["command"])
+    if len(command) > _COMMAND_CHARACTERS:
+        command = f"{command[:_COMMAND_CHARACTERS]}..."
+    state = state_of(job) + (f", turn {job['turn']}" if job["turn"] > 1 and not job["ended"] else "")
+    return (str(job["number"]), state, *(time and table_time(time) for time in times), commit, command)
+
+
+def _cancel(service: Service, client: Client, uuid: str, name: str, number: int, *, yes: bool, as_json: bool) -> None:
+    job = job_result.job_of(client, uuid, name, number)
+    if not job["ended"]:
+        _require_consent(client, uuid, job, yes=yes)
+    if job["keep"] and job["state"] == "running":
+        _end_in_guest(service, uuid, name, job)
+    else:
+        client.jobs.cancel(uuid, number)
+    job = job_result.wait_for_end(client, uuid, name, job, is_quiet=as_json)
+    if as_json:
+        print_json(job)
+    else:
+        typer.echo(f"Job {number} of server {cell(name)}: {cell(job['message'])}")
+
+
+def _require_consent(client: Client, uuid: str, job: JobDetail, *, yes: bool) -> None:
+    own_servers.require_consent(client, [uuid], yes=yes)
+    if job["state"] == "queued":
+        return
+    warn(f"job {job['number']} has begun. This interrupts it")
+    if not yes:
+        own_servers.ask_to_continue(client, f"job {job['number']}", [client.servers.show(uuid)], is_own=True)
+
+
+def _end_in_guest(service: Service, uuid: str, name: str, job: JobDetail) -> None:
+    """The service could end the job only by a stop, which would cost the turn that the job was to keep."""
+    from jetbridge.cli.member.guest_program import GuestProgram
+
+    watch.tell("The job gets SIGTERM, and the server keeps running.")
+    with GuestProgram(service, uuid, "cancel-job.sh", job["id"]) as guest:
+        guest.send(b"")
+        if problem := guest.finish():
+            stop = command_for("stop", name)
+            raise CliError(f"SSH could not end the job: {problem}. `{stop}` ends it with the server")
