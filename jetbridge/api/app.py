@@ -67,6 +67,7 @@ from jetbridge.api.jetbridge import (
     user_resources,
     users,
     vgpus,
+    visits,
     volumes,
 )
 from jetbridge.api.jetbridge import network as routed_network
@@ -145,6 +146,7 @@ _OWN_MODULES = (
     nova_import,
     network_refusals,
     tunnels,
+    visits,
     channels,
     choices,
     email,

@@ -59,6 +59,7 @@ PANELS = (
             "quota": "member.quota:quota",
         },
         rare={
+            "fetch": "member.fetch:fetch",
             "undelete": "member.undelete:undelete",
             "whoami": "member.account:whoami",
             "logout": "member.account:logout",

@@ -43,6 +43,7 @@ if TYPE_CHECKING:
     from jetbridge.client.resources.usage import Usage
     from jetbridge.client.resources.users import Users
     from jetbridge.client.resources.vgpus import Vgpus
+    from jetbridge.client.resources.visits import Visits
     from jetbridge.client.resources.volumes import Volumes
 
 
@@ -85,6 +86,7 @@ class Client(Session):
     shares: cached_property[Shares] = _resource("shares", "Shares")
     status: cached_property[Status] = _resource("status", "Status")
     tunnels: cached_property[Tunnels] = _resource("tunnels", "Tunnels")
+    visits: cached_property[Visits] = _resource("visits", "Visits")
     usage: cached_property[Usage] = _resource("usage", "Usage")
     users: cached_property[Users] = _resource("users", "Users")
     vgpus: cached_property[Vgpus] = _resource("vgpus", "Vgpus")

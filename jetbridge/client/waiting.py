@@ -186,7 +186,7 @@ def is_off(server: ServerView) -> bool:
 
 
 def holds_resources(server: ServerView) -> bool:
-    return server["vm_state"] != SHELVED and server["footprint"] != "disks_only"
+    return server["vm_state"] != SHELVED and (server["footprint"] != "disks_only" or server["is_visited"])
 
 
 def _running(server: ServerDetail) -> ServerDetail:

@@ -9,6 +9,7 @@ from functools import cached_property, partial
 
 from jetbridge.accelerator.bindings import ServerBindings
 from jetbridge.conductor import attachments, confirmations, orphans
+from jetbridge.conductor.operations import visits
 from jetbridge.conductor.operations.build import BuildSteps
 from jetbridge.conductor.operations.drain import move_servers
 from jetbridge.conductor.operations.find_host import FindHostSteps
@@ -106,6 +107,11 @@ class Conductor:
             "free-volumes": volumes.reconcile,
             "settle-volumes": volumes.reconcile,
             "requeue": partial(evictions.requeue, self.quotas, self.settings),
+            "schedule-visit": visits.VisitSteps(self.settings, self.placement).schedule,
+            "hold-visit": visits.hold,
+            "close-visit": visits.close,
+            "await-visit": visits.await_end,
+            "end-visit": visits.await_end,
             "move-servers": partial(move_servers, self.settings),
         }
         down_time = self.settings.service_down_time

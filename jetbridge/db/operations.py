@@ -88,6 +88,12 @@ def of_server(conn: Connection, instance_uuid: str) -> tuple[Operation, ...]:
     return _load(conn, _OF_SERVER, {"server": instance_uuid})
 
 
+def latest(conn: Connection, instance_uuid: str, has_property: Callable[[Workflow], bool]) -> Operation | None:
+    """Return a server's newest operation whose workflow has a property."""
+    query = _OF_SERVER.where(whose_workflow(has_property)).order_by(None).order_by(_t.id.desc()).limit(1)
+    return next(iter(_load(conn, query, {"server": instance_uuid})), None)
+
+
 def running(conn: Connection) -> tuple[Operation, ...]:
     """Return the operations whose current step a process is running."""
     return _load(conn, _ALL.where(_t.state == "running"))

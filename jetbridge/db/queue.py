@@ -21,6 +21,7 @@ from jetbridge.model.claim import LIVE_ROLES
 from jetbridge.model.operation import UNFINISHED
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.workflow import (
+    AWAIT_VISIT,
     CLAIM,
     FOLLOW,
     SELECT_HOST,
@@ -35,6 +36,7 @@ BEFORE_CLAIM = (
     SELECT_HOST,
     FOLLOW,
     WAIT,
+    AWAIT_VISIT,
     "bind-arqs",
     CLAIM,
     "roll-back",

@@ -45,7 +45,7 @@ from jetbridge.model.flavor import Flavor
 from jetbridge.model.guests.login_offer import LoginOffer
 from jetbridge.model.guests.recipe_report import RecipeReport
 from jetbridge.model.kept_disk import Remains
-from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, TaskState, VmState
+from jetbridge.model.server import Footprint, NetworkRequest, PowerState, Server, TaskState, Visit, VmState
 from jetbridge.model.states import BUILD, DELETED, Transition
 from jetbridge.numa.topology import GuestTopology
 from jetbridge.pci.request import PciRequest
@@ -91,6 +91,7 @@ class Changes(TypedDict, total=False):
     lacks_login_hook: bool
     time_limit_seconds: int | None
     stated_seconds: int | None
+    visit: Visit | None
 
 
 def create(
@@ -329,7 +330,9 @@ def revive(conn: Connection, uuid: str, name: str, remains: Remains) -> None:
     offer = remains.login_offer
     alive = {"deleted": 0, "deleted_at": None, "terminated_at": None, "updated_at": utcnow()}
     stopped = {"vm_state": VmState.STOPPED.value, "paused_on_full_disk": False}
-    without_turn = dict.fromkeys(("asker_id", "preempted_at", "stated_seconds", "recipe_report", "detached_volumes"))
+    without_turn = dict.fromkeys(
+        ("asker_id", "preempted_at", "stated_seconds", "visit", "recipe_report", "detached_volumes")
+    )
     own = {"display_name": name, "login_offer": offer and canonical(offer.to_json())}
     conn.execute(instances.update().where(_t.uuid == uuid).values(**alive, **stopped, **without_turn, **own))
     server_labels.replace_tags(conn, uuid, remains.tags)
@@ -523,4 +526,5 @@ def _server(
         lacks_login_hook=bool(row.lacks_login_hook),
         detached_volumes=tuple(decoded(row.detached_volumes)) if row.detached_volumes else (),
         footprint=Footprint(row.footprint or Footprint.FULL),
+        visit=row.visit and Visit(row.visit),
     )

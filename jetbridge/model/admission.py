@@ -58,6 +58,7 @@ class Facts:
     hold: restore_hold.Hold | None = None
     is_windows: bool = False
     host_data: str | None = None  # as ``mobility.host_data`` names it
+    visit: Operation | None = None  # it is not among the ``unfinished``
 
 
 def resolve(name: str, server: Server) -> Action:
@@ -160,7 +161,7 @@ _GOALS = {
     states.SHELVE.name: VmState.SHELVED_OFFLOADED,
 }
 _NEED_THE_BOOT_DISK = (
-    *(states.START, states.HARD_REBOOT, states.UNSHELVE, states.EXPORT),
+    *(states.START, states.HARD_REBOOT, states.UNSHELVE, states.EXPORT, states.VISIT),
     *(states.RESIZE, states.MIGRATE, states.EVACUATE, states.RESCUE),
 )
 _MAY_LEAVE_THE_HOST = (states.SHELVE, states.RESIZE, states.MIGRATE)
@@ -196,6 +197,7 @@ def _objections(action: Action, facts: Facts, caller: Caller) -> Iterator[Refusa
         yield from _job_objections(action, facts, caller)
     if server.has_open_job and (action.transition in _NOT_DURING_A_JOB or action.without_gpus):
         yield _has_job(server)  # the state's advice, to stop or to leave the queue, would cancel the job unannounced
+    yield from _visit_objections(action, server)
     yield from _state_objections(action, facts)
     yield from _guest_objections(action, facts)
     yield from _eviction_objections(needs.overdue, facts, caller)
@@ -261,6 +263,13 @@ def _job_state_objections(action: Action, server: Server) -> Iterator[Refusal]:
         yield refusals.JOB_NEEDS_SSH.of(state=_plain_state(server), remedy="run_through_ssh")
     elif conditions.is_not_running(server):
         yield refusals.JOB_NEEDS_STOP.of(state=_plain_state(server), helped_by=["unpause", "unrescue", "stop"])
+
+
+def _visit_objections(action: Action, server: Server) -> Iterator[Refusal]:
+    """A server that also has a task is refused for that."""
+    may_overlap = action.needs.overlap is Overlap.ANY or (action.kind is not None and action.workflow.ends_visit)
+    if server.visit is not None and server.task_state is None and not may_overlap:
+        yield refusals.VISITED.of()
 
 
 def _has_job(server: Server) -> Refusal:

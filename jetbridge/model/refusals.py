@@ -133,6 +133,7 @@ _UNFINISHED = "Instance {uuid} has an unfinished {kind} (step {step})."
 BUSY = Cause(
     Conflict, "refused.busy", f"{_UNFINISHED} Wait for it. If its host is dead, force that host down.{_UNTIL_BUILT}"
 )
+VISITED = Cause(Conflict, "refused.busy", "Files are being fetched from instance {uuid}. Retry when that has ended.")
 BUSY_WAITING = Cause(Conflict, "refused.waiting", f"{_UNFINISHED} {_IN_THE_QUEUE}{_UNTIL_BUILT}")
 BUSY_UNCONFIRMED = Cause(Conflict, "refused.busy", f"{_UNFINISHED} Confirm or revert it.")
 BUSY_COPYING = Cause(

@@ -17,6 +17,7 @@ REFUSED = (
     *(states.START, states.SOFT_REBOOT, states.HARD_REBOOT, states.RESCUE, states.UNSHELVE, states.DELETE),
     *(states.RESIZE, states.MIGRATE, states.EVACUATE, states.REBUILD, states.SHELVE),
     *(states.CHANGE_FIRMWARE, states.CHANGE_CD, states.CHANGE_SHARES, states.GIVE),  # these overwrite the server's note
+    states.VISIT,
     states.RUN_JOB_THROUGH_SSH,  # the service could not stop the server after the job
 )
 """The transitions that a hold refuses. An adoption needs the others."""

@@ -61,6 +61,13 @@ class Footprint(enum.StrEnum):
     DISKS_ONLY = "disks_only"  # released: it must claim again before it starts
 
 
+class Visit(enum.StrEnum):
+    """A stopped server's guest runs so that its files can be fetched. The value says to what the server returns."""
+
+    OF_RELEASED = "released"
+    OF_HOLDING = "holding"  # it was stopped without a release, and claims nothing for the visit
+
+
 class PowerState(enum.IntEnum):
     """A guest's power state, with the Compute API's numbers."""
 
@@ -161,6 +168,7 @@ class Server:
     job: ServerJob | None = None  # its latest
     asker_id: str | None = None  # the user who asked for its present turn, unless that was its owner
     stated_seconds: int | None = None  # the duration that a member has stated for its present or requested turn
+    visit: Visit | None = None
 
     @property
     def listed_volumes(self) -> tuple[BlockDevice, ...]:

@@ -23,7 +23,7 @@ STOPS = (states.STOP.name, states.STOP_AND_RELEASE.name, states.SHELVE.name, sta
 _BOOTS = (*STARTS, states.HARD_REBOOT.name, states.RESCUE.name)
 _MOVES = (states.MIGRATE, states.EVACUATE, states.RESIZE, states.REVERT)
 _RESTARTS = {each.name for each in (*_MOVES, states.HARD_REBOOT, states.RESCUE, states.UNRESCUE)}
-_HARMLESS = (states.CREATE.name, states.SNAPSHOT.name, states.EXPORT.name, states.CONFIRM.name)
+_HARMLESS = (states.CREATE.name, states.SNAPSHOT.name, states.EXPORT.name, states.CONFIRM.name, states.VISIT.name)
 _EVICTIONS = {each.value: each for each in Eviction}
 
 

@@ -50,6 +50,7 @@ ATTACH_VOLUME = Transition("attach_volume", (*_ACTIVE_OR_STOPPED, VmState.PAUSED
 DETACH_VOLUME = Transition("detach_volume", (*ATTACH_VOLUME.vm_states, VmState.ERROR), None)
 EXTEND_VOLUME = Transition("extend_volume", _ANY_STATE, None, _ANY_TASK)
 START = Transition("start", (VmState.STOPPED,), TaskState.POWERING_ON)
+VISIT = Transition("fetch", (VmState.STOPPED,), None, (None, TaskState.POWERING_ON))
 RUN_JOB_THROUGH_SSH = Transition("runJob", (VmState.ACTIVE,), None)
 RUN_JOB_AND_KEEP = Transition("runJob", (VmState.ACTIVE,), None)
 ADD_JOB = Transition("addJob", _ANY_STATE, None, NOT_DELETING)

@@ -179,6 +179,12 @@ class SelectMove(OneServer):
     exclude_hosts: list[str]
 
 
+class SelectVisit(OneServer):
+    claim_uuid: str
+    specs: list[dict[str, Any]]  # the sizes to try, in order
+    held: dict[str, dict[str, int]]
+
+
 class Reserve(TypedDict):
     id: str
     name: str
@@ -271,6 +277,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
     "scheduler": {
         "select_destinations": Method(SelectDestinations, replies.Destinations),
         "select_move": Method(SelectMove, replies.MoveDestination),
+        "select_visit": Method(SelectVisit, replies.MoveDestination),
         "check_move": Method(CheckMove, replies.MoveCheck, (2, 1)),
         "try_remedies": Method(TryRemedies, replies.Remedies, (2, 0)),
         "find_shortages": Method(FindShortages, replies.Shortages, (1, 1)),

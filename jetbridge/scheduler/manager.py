@@ -129,6 +129,7 @@ class SchedulerManager:
         return {
             "select_destinations": self.handle_select_destinations,
             "select_move": self.handle_select_move,
+            "select_visit": self.handle_select_visit,
             "check_move": on_one_state(self.handle_check_move),
             "try_remedies": on_one_state(self._try_remedies),
             "find_shortages": on_one_state(self._find_shortages),
@@ -191,11 +192,18 @@ class SchedulerManager:
         )
         request = self._sized(request)
         (spec,), (selection,) = request.specs, self._schedule(request, has_promises)
-        return {
-            "selection": selection.to_message(),
-            "spec": request_specs.to_json(_with_providers(spec, selection)),
-            "allocation": {provider: dict(amounts) for provider, amounts in (selection.allocation or {}).items()},
-        }
+        return _destination(spec, selection)
+
+    def handle_select_visit(self, context: RequestContext, payload: payloads.SelectVisit) -> replies.MoveDestination:
+        """Like ``select_move``, for the first size that fits now. A visit gives way, so it ignores the queue's promises."""
+        for stored in payload["specs"]:
+            spec = request_specs.from_json(stored)
+            request, _ = self._move_request(context, spec, (), payload["claim_uuid"], payload["held"])
+            self._update_view(request.specs, current=False)
+            outcome = self._select(request)
+            if outcome.selections is not None:
+                return _destination(spec, outcome.selections[0])
+        raise NoValidHost(reason=self._explainer.explain(outcome, request.specs)[1])
 
     def handle_check_move(self, context: RequestContext, payload: payloads.CheckMove) -> replies.MoveCheck:
         """Return why ``select_move`` would now refuse the request instead of placing or queueing it. Records nothing."""
@@ -434,6 +442,14 @@ class SchedulerManager:
             ignored = loader.ignored_properties(aggregates.metadata_keys(conn), active)
         enabled = [name for name in loader.enabled_names(self._settings) if name not in self._missing_filters]
         return {"active": active, "missing": self._missing_filters, "ignored_properties": ignored, "enabled": enabled}
+
+
+def _destination(spec: RequestSpec, selection: Selection) -> replies.MoveDestination:
+    return {
+        "selection": selection.to_message(),
+        "spec": request_specs.to_json(_with_providers(spec, selection)),
+        "allocation": {provider: dict(amounts) for provider, amounts in (selection.allocation or {}).items()},
+    }
 
 
 def _with_providers(spec: RequestSpec, selection: Selection) -> RequestSpec:

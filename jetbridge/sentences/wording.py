@@ -394,6 +394,7 @@ PARTICIPLES = {
     "rebuild": "rebuilt",
     "rescue": "rescued",
     "export": "exported",
+    "fetch": "booted for a fetch",
     "delete": "deleted",
 }
 """By the name of the action in a server's history."""

@@ -27,10 +27,11 @@ from jetbridge.model.admission import Caller, Facts, needs_all_facts, refusal, r
 from jetbridge.model.context import RequestContext
 from jetbridge.model.eviction import Eviction
 from jetbridge.model.needs import Quota
+from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint, Server
 from jetbridge.model.time_limit import has_limit
-from jetbridge.model.workflow import Action
+from jetbridge.model.workflow import WORKFLOWS, Action
 from jetbridge.policy.engine import allowed
 from jetbridge.quota.checks import Quotas
 
@@ -63,7 +64,8 @@ def load(
     Without ``for_copy``, leave out the image's properties, and the server's data on its host unless it is overdue.
     Only a copy of the disk or a new login depends on them.
     """
-    now, unfinished = utcnow(), operations.unfinished(conn, instance_uuid=server.uuid)
+    now = utcnow()
+    unfinished, visit = _operations_and_visit(conn, server)
     other_host = other_host or next((each.fields.source_host for each in unfinished if each.state == "waiting"), None)
     agents = services.computes(conn, [host for host in (server.host, other_host) if host])
     up = {None, *(host for host, agent in agents.items() if agent.is_alive(now, down_time))}
@@ -81,7 +83,14 @@ def load(
         is_windows=guest.windows,
         hold=restore_holds.of_server(conn, server),
         host_data=_host_data(conn, server, eviction, for_copy=for_copy),
+        visit=visit,
     )
+
+
+def _operations_and_visit(conn: Connection, server: Server) -> tuple[list[Operation], Operation | None]:
+    unfinished = operations.unfinished(conn, instance_uuid=server.uuid)
+    visit = next((operation for operation in unfinished if WORKFLOWS[operation.kind].gives_way), None)
+    return [operation for operation in unfinished if operation is not visit], visit
 
 
 def require(

@@ -21,7 +21,7 @@ from jetbridge.model.footprint import reduced_like, restored
 from jetbridge.model.host_search import HostFailure, HostSearch
 from jetbridge.model.operation import Operation
 from jetbridge.model.request_spec import RequestSpec
-from jetbridge.model.server import Footprint, Server
+from jetbridge.model.server import Footprint, Server, Visit
 from jetbridge.model.workflow import (
     CLAIM_AND_RESCUE,
     CLAIM_AND_START,
@@ -64,7 +64,7 @@ def why_stay(conn: Connection, server: Server, settings: Settings) -> str | None
     """Return why a start cannot move this stopped server, as a clause that follows "because", or None."""
     if reason := mobility.why_stay(conn, server, enabled=settings.move_on_start):
         return reason
-    return None if server.is_released else "it is not released"
+    return None if server.is_released or server.visit is Visit.OF_RELEASED else "it is not released"
 
 
 def start_spec(

@@ -72,7 +72,7 @@ def begin(
     transition = transition or workflow.transition
     assert transition is not None
     transition.check(server)
-    make_way(conn, server, workflow.needs.overlap, kind)
+    make_way(conn, server, workflow.needs.overlap, kind, ends_visit=workflow.ends_visit)
     if workflow.long:
         source = claims.current(conn, server)
         update |= storing(source=source.uuid if source else None)
@@ -134,11 +134,13 @@ def proceed(conn: Connection, context: RequestContext, server: Server, transitio
     return _start_action(conn, context, server, operation, transition, DECISIONS[transition.name])
 
 
-def make_way(conn: Connection, server: Server, overlap: Overlap, name: str) -> None:
+def make_way(conn: Connection, server: Server, overlap: Overlap, name: str, *, ends_visit: bool = False) -> None:
     """End the power operations that a new action replaces. Raises ``Conflict`` if another operation rules it out."""
     if overlap is Overlap.ANY:
         return
     unfinished = operations.unfinished(conn, instance_uuid=server.uuid)
+    if ends_visit:
+        unfinished = tuple(each for each in unfinished if not workflow_of(each).gives_way)
     if error := obstacle(overlap, server, unfinished):
         raise error
     for operation in unfinished:

@@ -90,6 +90,8 @@ class ServerView(ServerDevices, ServerLocation, LoadSummary, GuestState):
     fault: str | None
     footprint: FootprintName
     """What it holds on its host: ``full``, ``without_gpus``, or ``disks_only`` once it is released."""
+    is_visited: bool
+    """Whether it is stopped, and its guest runs only so that its files can be fetched."""
     hardware_version: int
     progress: int
     """The percentage of its ``copy``."""

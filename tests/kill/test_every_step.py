@@ -81,6 +81,7 @@ def test_every_flow_has_a_kill_test() -> None:
     short = {kind for kind, workflow in WORKFLOWS.items() if not workflow.long}  # test_moves has the others
     in_place = changes.WORKFLOWS.keys() - {*NIC_CHANGES, *VOLUME_CHANGES}
     short -= {*in_place, "unrescue", "undelete"}  # test_results has their steps, and demands a case for each new one
+    short.remove("visit")  # in test_visits
     # attach and detach are in test_ports, drain in test_drain, and the volume changes in test_volumes
     assert short == {*PARTS, *POWER, *VOLUME_CHANGES, "drain", STOP_AND_RELEASE, CLAIM_AND_START}  # and test_release
     assert set(ACTIONS) == set(POWER)

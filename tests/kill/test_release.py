@@ -32,6 +32,7 @@ def test_every_step_is_killed():
         FETCH_VOLUMES,
         "requeue",
         "begin-move",
+        *("await-visit", "end-visit"),  # in test_visits
     }
     assert {name for _, killed, _ in CASES.values() for name in killed} == steps
 

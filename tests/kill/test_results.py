@@ -427,6 +427,19 @@ def volume_delete(cloud, interrupted):
     assert (cloud.sql("SELECT id FROM volumes"), storage.leftovers()) == ([], [])
 
 
+@case("visit", "spawn", "claim-again")
+def visit(cloud, interrupted):
+    guest = Guest(cloud, cloud.boot(flavor(cloud, RELEASES), host="h1", networks="auto"))
+    guest.wait_stable()
+    guest.write(guest.id)
+    guest.do("os-stop")
+    with interrupted(meanwhile=lambda: cloud.advance(minutes=4)):  # nobody renews the lease
+        post(cloud, f"/jetbridge/v1/servers/{guest.id}/visits", None)
+    assert (guest.wait_stable(), guest.running_on) == ("SHUTOFF", [])
+    guest.do("os-start")
+    assert_runs(guest)
+
+
 @case("drain", "copy-disks", "move-servers")
 def drain(cloud, interrupted):
     guest = Guest.boot(cloud, GPU)
@@ -467,7 +480,7 @@ def test_every_kind_of_workflow_has_a_case():
 @pytest.mark.parametrize(("kind", "step", "fault"), list(interruptions()))
 def test_an_interrupted_operation_leaves_a_usable_result(cloud, kind, step, fault):
     @contextmanager
-    def interrupted(may_fail=False, ends_as=kind):
+    def interrupted(may_fail=False, ends_as=kind, meanwhile=lambda: None):
         """Interrupt the block's operation, restart, and wait for its end. The yielded dictionary then describes it."""
         cloud.until(lambda: not cloud.sql("SELECT id FROM builds WHERE state IN ('queued', 'running')"), "all is idle")
         # A clean stop comes before the step's work, so that the work meets it. The others make the work run twice.
@@ -478,6 +491,7 @@ def test_an_interrupted_operation_leaves_a_usable_result(cloud, kind, step, faul
             yield outcome
         cloud.wait_killed()
         cloud.start()
+        meanwhile()
         check_agreement(cloud)
         outcome["id"], outcome["state"], reason = cloud.sql(
             "SELECT id, state, reason FROM builds WHERE kind = :kind ORDER BY id DESC", kind=ends_as

@@ -40,6 +40,8 @@ AND NOT EXISTS ({_MOVES} = 'waiting' AND json_extract(value, '$.reason') IS NULL
 """
 _BUSY = f"""
 SELECT kind || ' ' || step, host FROM builds WHERE state IN ('running', 'queued') AND (host IS NULL OR host IN ({_UP}))
+AND NOT (step = 'hold-visit' AND state = 'queued')
+AND NOT (step IN ('await-visit', 'end-visit') AND state = 'queued')
 AND NOT (kind = 'drain' AND state = 'queued' AND {_ONLY_JOBS_ARE_AWAITED})
 UNION ALL
 SELECT 'cleaning', host FROM device_cleanings c JOIN compute_nodes n ON n.id = c.compute_node_id

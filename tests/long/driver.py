@@ -21,7 +21,7 @@ Besides the invariants, ``audit`` and the log, the team checks these properties,
 - The usage report has each project's GPU-hours, without the cards' audio functions (``gpu_hours.py``).
 - The owner of a reservation that is not at risk can start. Only a fault, or a host that leaves the service, puts one at
   risk.
-- A host's usage increases only in a workflow that schedules, or that declares what it takes.
+- A host's usage increases only in a workflow that schedules, gives way, or declares what it takes.
 - No preemption or release of an idle server is in vain, unless something failed afterwards.
 - An offered action or a suggested command is accepted, and every server can be stopped and deleted.
 - A disk keeps its firmware, and an owner sees the GPU state that the guest has reported.

@@ -23,7 +23,7 @@ FORCES = {
     "lost-card": "card",
 }
 """The word that must name each cause."""
-TAKES_NOTHING = ("create", "createImage", "export", "confirmResize")
+TAKES_NOTHING = ("create", "createImage", "export", "fetch", "confirmResize")
 STARTS = ("create", "start", "unshelve")
 OUTCOMES = ("started", "stopped", "restarted", "changed", "deleted", "job_ended")
 

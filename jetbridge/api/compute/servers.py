@@ -176,7 +176,7 @@ def begin_delete(call: Call, server_id: str, name: str, *, forever: bool = True)
 
     def write(conn: Connection) -> list[Operation]:
         server, action, facts = admit(call, conn, server_id, name)
-        earlier = facts.unfinished
+        earlier = [*facts.unfinished, *filter(None, [facts.visit])]
         unfinished = under_way(action, facts)
         if forever or not unfinished:  # a delete that has failed leaves its mark
             kept_disks.end(conn, server.uuid)

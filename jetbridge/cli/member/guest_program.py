@@ -1,4 +1,4 @@
-"""Runs a shell program of ``virt/in_guest`` in a guest through SSH. It is sent along, so no guest is too old for it."""
+"""Runs a program of ``virt/in_guest`` in a guest through SSH. It is sent along, so no guest is too old for it."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import shlex
 import subprocess
 import tempfile
 from contextlib import ExitStack, suppress
-from typing import TYPE_CHECKING, Self
+from typing import IO, TYPE_CHECKING, Self
 
 from jetbridge.cli.member.tunnels import ssh_command
 from jetbridge.cli.shared.output import cell
@@ -23,11 +23,15 @@ _ERROR_BYTES = 500
 _OPTIONS = ("-T", "-o", "LogLevel=ERROR", "-o", "ServerAliveInterval=15")
 
 
+def _as_shell_program(name: str) -> str:
+    return f'exec python3 -I -c {shlex.quote(source(name))} "$@"' if name.endswith(".py") else source(name)
+
+
 class GuestProgram:
     def __init__(self, service: Service, uuid: str, name: str, *arguments: str) -> None:
         argv, self._environment, _ = ssh_command(service, uuid)
         # Base64 passes through any login shell, and leaves the standard input to the program.
-        text = base64.b64encode(source(name).encode()).decode()
+        text = base64.b64encode(_as_shell_program(name).encode()).decode()
         line = shlex.join(["sh", "-c", f'eval "$(echo {text} | base64 -d)"', name, *arguments])
         self._command = [*argv, *_OPTIONS, line]
 
@@ -43,7 +47,15 @@ class GuestProgram:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self._stack.close()
+        with suppress(BrokenPipeError):  # input that ssh has not taken
+            self._stack.close()
+
+    @property
+    def streams(self) -> tuple[IO[bytes], IO[bytes]]:
+        """The program's output and input, for a dialogue."""
+        assert self._ssh.stdout is not None
+        assert self._ssh.stdin is not None
+        return self._ssh.stdout, self._ssh.stdin
 
     def line_with(self, prefix: bytes) -> bytes | None:
         """Return the rest of the first line with this prefix, or None. The shell's startup files may print before it."""

@@ -156,7 +156,7 @@ def _why_not_running(server: ServerDetail, key: str) -> str:
     from jetbridge.model.guests import kernel_panic
 
     without_guest: tuple[VmStateName, ...] = ("building", "stopped", "shelved_offloaded")
-    if server["vm_state"] in without_guest:
+    if server["vm_state"] in without_guest and not server["is_visited"]:
         return state_and_next_step(server, key)
     if server["readiness"]["code"] == kernel_panic.CODE:
         return cell(server["readiness"]["message"])

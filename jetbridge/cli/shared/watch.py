@@ -160,7 +160,7 @@ def until_ssh_answers(client: Client, uuid: str, seconds: float, *, only_while_b
     while problem := _ssh_problem(client, uuid):
         server = next(polled)
         has_booted = only_while_booting and server["readiness"]["state"] != "starting"
-        if has_booted or server["vm_state"] != "active" or time.monotonic() - began >= seconds:
+        if has_booted or server["power_state"] != "RUNNING" or time.monotonic() - began >= seconds:
             return problem
         if not told:
             told = True

@@ -279,7 +279,9 @@ def _observed_transition(server: Server, info: DomainInfo | None, *, task_ended:
 
 
 def differs(server: Server, info: DomainInfo | None) -> bool:
-    """Return whether the server's record disagrees with its domain."""
+    """Return whether the server's record disagrees with its domain. During a visit, it is stopped whatever that does."""
+    if server.visit is not None:
+        return False
     event = _observed_transition(server, info, task_ended=False)
     found = (event.vm_state, event.power_state, info is not None and info.io_error)
     return found != (server.vm_state, server.power_state, server.paused_on_full_disk)

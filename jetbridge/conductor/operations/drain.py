@@ -170,6 +170,8 @@ class _Drain:
 
     def _require_as_planned(self, move: Move, server: Server) -> None:
         self._require_host_up()
+        if server.visit is not None:
+            raise Conflict("Files are being fetched from it. Repeat the drain.")
         if move.had_job and move.spec is not None and server.is_released:
             planned, held = request_specs.from_json(move.spec), request_specs.get(self.conn, server.uuid)
             move.spec = request_specs.to_json(reduced_like(planned, Footprint.DISKS_ONLY, held))

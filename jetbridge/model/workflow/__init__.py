@@ -23,10 +23,12 @@ from jetbridge.model.workflow.changes import (
 )
 from jetbridge.model.workflow.common import (
     AWAIT_COPY,
+    AWAIT_VISIT,
     CLEANUP,
     CONNECT,
     COPY_STEPS,
     COPY_VOLUMES,
+    END_VISIT,
     FETCH_VOLUMES,
     HALT,
     RECALL_VOLUMES,
@@ -59,10 +61,12 @@ from jetbridge.model.workflow.released import (
     STOP_AND_RELEASE,
 )
 from jetbridge.model.workflow.table import WORKFLOWS, kinds_with
+from jetbridge.model.workflow.visits import HOLD_VISIT, VISIT
 
 __all__ = [
     "ACTIONS",
     "AWAIT_COPY",
+    "AWAIT_VISIT",
     "CHANGE_CD",
     "CHANGE_FIRMWARE",
     "CHANGE_FLAVOR",
@@ -78,6 +82,7 @@ __all__ = [
     "DECISIONS",
     "DELETE_EVENT",
     "END",
+    "END_VISIT",
     "EXTEND_VOLUME",
     "FAIL",
     "FETCH_VOLUMES",
@@ -85,6 +90,7 @@ __all__ = [
     "GIVE",
     "GROW_DISK",
     "HALT",
+    "HOLD_VISIT",
     "MOVE_AND_START",
     "MOVE_EVENT",
     "NIC_CHANGES",
@@ -99,6 +105,7 @@ __all__ = [
     "STOP_AND_RELEASE",
     "UNCHANGED",
     "UPDATE_ALLOCATION",
+    "VISIT",
     "VOLUME_CHANGES",
     "WAIT",
     "WAIT_EVENT",

@@ -19,6 +19,7 @@ from jetbridge.model.workflow.declaration import Workflow
 from jetbridge.model.workflow.lifecycle import POWER
 from jetbridge.model.workflow.released import CLAIM_AND_RESCUE, CLAIM_AND_START, STOP_AND_RELEASE
 from jetbridge.model.workflow.table import WORKFLOWS
+from jetbridge.model.workflow.visits import VISIT
 
 RUN_JOB, RUN_JOB_THROUGH_SSH, REPLACE_JOB = "run-job", "run-job-through-ssh", "replace-job"
 RUN_JOB_AND_KEEP, ADD_JOB, CANCEL_JOB = "run-job-and-keep", "add-job", "cancel-job"
@@ -167,6 +168,7 @@ ACTIONS: Mapping[str, Action] = {
     # Other routes, or the service itself, ask for these.
     **{kind: _starts(kind) for kind in ("attach", "detach", "attach-volume", "detach-volume", "recovery")},
     CHANGE_FIRMWARE: _starts(CHANGE_FIRMWARE),
+    VISIT: _starts(VISIT),
     SET_DURATION: Action(replace(AT_ANY_TIME, rule="jetbridge:servers:duration")),
     RUN_JOB_THROUGH_SSH: Action(Needs(rule=_JOB_RULE), states.RUN_JOB_THROUGH_SSH, runs_job=True),
     RUN_JOB_AND_KEEP: Action(Needs(rule=_JOB_RULE), states.RUN_JOB_AND_KEEP, runs_job=True),

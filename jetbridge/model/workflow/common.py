@@ -29,6 +29,8 @@ COPY_STEPS = ("copy-disks", "transfer-disks", COPY_VOLUMES, RETURN_VOLUMES)  # t
 UPDATE_ALLOCATION = "update-allocation"
 FIND_HOST = "find-host"  # begin an attempt, without the hosts on which earlier ones have failed
 END_ATTEMPT = "end-attempt"
+AWAIT_VISIT = "await-visit"  # end the server's visit, before the operation needs its guest
+END_VISIT = "end-visit"  # likewise, before a waiting start ends without its turn
 WAIT_EVENT = "conductor_wait_for_devices"
 
 SERVERS_RULE, SHELVE_RULE = "os_compute_api:servers", "os_compute_api:os-shelve"
@@ -58,6 +60,10 @@ def _may_have_moved_volumes(server: Server, details: Details) -> bool:
 
 def changes_host(server: Server, details: Details) -> bool:
     return details.target_host != details.source_host
+
+
+def end_visit_step(then: str) -> WorkflowStep:
+    return Step(CONDUCTOR, then, when=lambda server, details: server.visit is not None)
 
 
 def renew_volumes_step(then: str) -> WorkflowStep:

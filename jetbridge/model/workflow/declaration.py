@@ -77,7 +77,7 @@ class Workflow:
 
     ``needs`` says when it may start. Only a server has states, so another ``subject`` has no transition or needs.
 
-    Only a workflow that ``schedules``, or that declares what it ``takes``, may increase a host's usage.
+    Only a workflow that ``schedules``, ``gives_way``, or declares what it ``takes``, may increase a host's usage.
     """
 
     transition: states.Transition | None
@@ -99,6 +99,7 @@ class Workflow:
     copies_disks: bool = False  # from the source's guest folder to the target's
     abandons_disk: bool = False  # it does not need the source's guest folder
     frees_devices: bool = False  # its server holds no GPUs afterwards
+    gives_way: bool = False  # a visit: it keeps what it claims only until someone else needs that
     takes: Takes | None = None
     image: ImageRole | None = None
     # What its owner reads in the list of actions after a failure. With "ours", the hypervisor's own words are left out.
@@ -109,6 +110,11 @@ class Workflow:
     def schedules(self) -> bool:
         """Whether it claims a host that the scheduler has chosen, and so nothing that is promised to others."""
         return WAIT in self.steps or "reserve" in self.steps
+
+    @property
+    def ends_visit(self) -> bool:
+        """Whether it may start during a visit, whose end it then awaits."""
+        return "await-visit" in self.steps
 
     @property
     def moves_released(self) -> bool:

@@ -126,6 +126,8 @@ class Details:
     resumed: bool = False  # the host starts the guest after its own boot
     keeps_host_data: bool = False  # it fails if the server has data that cannot leave its host
     lost_card: bool = False  # the guest could not start with the card that its server held
+    leases: dict[str, str] = field(default_factory=dict)  # a visit's ``Leases``. It ends without any
+    visit_end: str | None = None  # a ``VisitEnd``
 
     @classmethod
     def from_stored(cls, stored: Mapping[str, Any]) -> Details:

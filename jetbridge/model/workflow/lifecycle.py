@@ -11,6 +11,7 @@ from jetbridge.model.needs import Host, Needs, Overdue, Overlap
 from jetbridge.model.server import Server
 from jetbridge.model.workflow.common import (
     AT_ANY_TIME,
+    AWAIT_VISIT,
     CONDUCTOR,
     CONNECT,
     FETCH_VOLUMES,
@@ -22,6 +23,7 @@ from jetbridge.model.workflow.common import (
     TARGET,
     UPDATE_ALLOCATION,
     Step,
+    end_visit_step,
     fetch_volumes_step,
     has_volumes,
     renew_volumes_step,
@@ -91,6 +93,8 @@ def _power(
     transition: states.Transition, step: str, rule: str, *, renews_volumes: bool = False, **more: Any
 ) -> Workflow:
     steps = {RENEW: renew_volumes_step(FETCH_VOLUMES)} if renews_volumes else {}
+    if transition is states.START:
+        steps = {AWAIT_VISIT: end_visit_step(FETCH_VOLUMES)}
     if transition in (states.START, states.HARD_REBOOT):  # a failed move can leave a volume behind
         steps[FETCH_VOLUMES] = fetch_volumes_step(step, END)
     steps[step] = Step(SOURCE, on_error=END, if_down=END)

@@ -15,11 +15,13 @@ from jetbridge.model.needs import Needs, Overdue, Quota
 from jetbridge.model.server import Server
 from jetbridge.model.workflow.common import (
     AWAIT_COPY,
+    AWAIT_VISIT,
     CLEANUP,
     CONDUCTOR,
     CONNECT,
     COPY_VOLUMES,
     END_ATTEMPT,
+    END_VISIT,
     FETCH_VOLUMES,
     FIND_HOST,
     HALT,
@@ -35,6 +37,7 @@ from jetbridge.model.workflow.common import (
     changes_host,
     copy_volumes_step,
     end_attempt_step,
+    end_visit_step,
     fetch_volumes_step,
     has_volumes,
     long_workflow,
@@ -85,6 +88,7 @@ _END_ATTEMPT = {
     END_ATTEMPT: end_attempt_step(),
 }
 _STOP_AND_RELEASE = {
+    AWAIT_VISIT: end_visit_step("stop-guest"),
     "stop-guest": Step(SOURCE, "give-back", on_error=END, if_down=END),
     **_GIVE_BACK,
     UPDATE_ALLOCATION: Step(CONDUCTOR, "requeue", always=True),
@@ -92,7 +96,10 @@ _STOP_AND_RELEASE = {
 }
 # A start that fails releases the resources that it claimed.
 _CLAIM_AND_START = {
+    AWAIT_VISIT: end_visit_step(FIND_HOST),
     **_find_host("claim-again"),
+    WAIT: Step(Site.QUEUE, AWAIT_VISIT, on_error=END_VISIT),
+    END_VISIT: end_visit_step(UPDATE_ALLOCATION),
     "claim-again": Step(SOURCE, RENEW, on_error=FIND_HOST, if_down=UPDATE_ALLOCATION),
     RENEW: renew_volumes_step(FETCH_VOLUMES),
     FETCH_VOLUMES: fetch_volumes_step("spawn", "give-back"),

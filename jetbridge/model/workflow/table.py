@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from jetbridge.model.workflow import changes, images, lifecycle, moves, released, volumes
+from jetbridge.model.workflow import changes, images, lifecycle, moves, released, visits, volumes
 from jetbridge.model.workflow.declaration import Workflow
 
 WORKFLOWS: Mapping[str, Workflow] = {
@@ -13,6 +13,7 @@ WORKFLOWS: Mapping[str, Workflow] = {
     **released.WORKFLOWS,
     **moves.WORKFLOWS,
     **images.WORKFLOWS,
+    **visits.WORKFLOWS,
     **volumes.WORKFLOWS,
 }
 """By the operation's kind."""

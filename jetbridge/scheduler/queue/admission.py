@@ -26,7 +26,7 @@ from jetbridge.model.request_spec import RequestSpec
 from jetbridge.model.server import Footprint
 from jetbridge.model.verdict import Selection
 from jetbridge.model.waiting import wait_seconds
-from jetbridge.model.workflow import WAIT, WORKFLOWS
+from jetbridge.model.workflow import VISIT, WAIT, WORKFLOWS
 from jetbridge.scheduler.coordinator import Request
 from jetbridge.scheduler.queue.guard import ADMITTED, ELSEWHERE, Guard
 from jetbridge.scheduler.queue.reader import StateReader
@@ -68,7 +68,7 @@ class Admissions:
     def guard(self, specs: Sequence[RequestSpec], excluded: Collection[str] = ()) -> Guard | None:
         """Return the promises and the preemptible servers that a query must see, or None if there are none."""
         with self.database.read() as conn:
-            if not (self.has_promises(conn) or queue_inputs.any_preemptible_flavor(conn)):
+            if not (self.has_promises(conn) or queue_inputs.any_preemptible_flavor(conn) or _has_visits(conn)):
                 return None
         return Guard(self.reader.read(specs, excluded), specs)
 
@@ -227,7 +227,12 @@ def _may_preempt(conn: Connection) -> bool:
 
     They can outlive their flavor, so always look while a promise exists.
     """
-    return queue_inputs.any_preemptible_flavor(conn) or queue.has_promises(conn, utcnow())
+    return queue_inputs.any_preemptible_flavor(conn) or queue.has_promises(conn, utcnow()) or _has_visits(conn)
+
+
+def _has_visits(conn: Connection) -> bool:
+    """A visit gives way like a preemptible server."""
+    return bool(queue_inputs.in_operation(conn, [VISIT]))
 
 
 def _record_if_no_promises(request: Request, selections: Sequence[Selection], conn: Connection) -> bool:

@@ -90,7 +90,8 @@ class Guard:
 
     def _after_hand_over(self, state: State, specs: Sequence[RequestSpec], avoided: Collection[str]) -> list[str]:
         hosts, waits = policy.after_hand_over(state, [self._request(spec) for spec in specs], avoided)
-        return hosts if waits else []
+        ends_visit = any(self._view.models[host].visits for host in hosts)
+        return hosts if waits or ends_visit else []
 
     def without_preemptible(self, spec: RequestSpec) -> list[HostState]:
         """Return the hosts that the request could use and that have preemptible servers, as if those had stopped."""

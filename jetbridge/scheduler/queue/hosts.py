@@ -15,8 +15,10 @@ from jetbridge.db import accelerators, claims, cleanings, compute_nodes, kinds, 
 from jetbridge.db.connection import Connection
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.device_category import Category, of_accelerator, of_function
+from jetbridge.model.footprint import reduced_like
 from jetbridge.model.host_state import ACCELERATOR, LOST, DeviceInventory, HostState
 from jetbridge.model.request_spec import RequestSpec
+from jetbridge.model.server import Footprint, Visit
 from jetbridge.pci.device import Condition, PciDevice, Status
 from jetbridge.pci.pool import Pool as PciPool
 from jetbridge.pci.pool import pool_key, pools_of
@@ -35,7 +37,8 @@ class HostModel:
     """``empty`` is ``state`` without servers, faults or downtime. ``pci`` and ``cards`` are its pools by name.
 
     ``held`` has the live claims, and ``cleaning`` the devices that no claim has and that are not free yet: by the name
-    of their holder, each with the time at which its cleaning began.
+    of their holder, each with the time at which its cleaning began. A released server counts as released during a
+    visit too, except in ``state``. ``visits`` names those servers.
     """
 
     state: HostState
@@ -46,6 +49,7 @@ class HostModel:
     held: Sequence[tuple[Claim, Demand]]
     cleaning: Mapping[str, tuple[Demand, datetime | None]]
     occupancy: HostOccupancy
+    visits: frozenset[str] = frozenset()
 
 
 @dataclass
@@ -152,10 +156,27 @@ def read_host(conn: Connection, state: HostState) -> HostModel:
         present[holder] = Tenant.of(by_pool)
 
     occupancy = HostOccupancy(hardware, replace(state, io_ops=empty.io_ops), present)
+    visits, live, occupancy = _without_visits(live, occupancy)
     available = state.enabled and state.alive and state.reported
     capacity = _capacity(state, has_devices=bool(pools))
     host = Host(state.host, tuple(pools), capacity, available, not state.alive, occupancy)
-    return HostModel(state, empty, host, pci, cards, _claim_demands(live, unavailable.held), cleaning, occupancy)
+    return HostModel(
+        state, empty, host, pci, cards, _claim_demands(live, unavailable.held), cleaning, occupancy, visits
+    )
+
+
+def _without_visits(live: list[Claim], occupancy: HostOccupancy) -> tuple[frozenset[str], list[Claim], HostOccupancy]:
+    """Return the released servers that have a visit, and the claims and the host as they will be after those."""
+    visits = frozenset(claim.server.uuid for claim in live if claim.server.visit is Visit.OF_RELEASED)
+    if not visits:
+        return visits, live, occupancy
+
+    def after_visit(claim: Claim) -> Claim:
+        if claim.server.uuid not in visits:
+            return claim
+        return replace(claim, spec=reduced_like(claim.spec, Footprint.DISKS_ONLY, claim.spec), topology=None)
+
+    return visits, list(map(after_visit, live)), occupancy.without(visits, frozenset())
 
 
 def _categories(

@@ -24,6 +24,7 @@ from jetbridge.errors import ClaimLost, WaitEnded
 from jetbridge.model.operation import Operation
 from jetbridge.model.time_limit import format_duration
 from jetbridge.model.timeouts import pinning_seconds
+from jetbridge.model.visit import VisitEnd
 from jetbridge.queueing import policy
 from jetbridge.queueing.idle import idle_victims
 from jetbridge.queueing.state import REVIEW_SECONDS
@@ -35,7 +36,7 @@ from jetbridge.scheduler.queue.admission import HAND_OVER_MARGIN
 from jetbridge.scheduler.queue.reader import StateReader, is_overdue
 from jetbridge.scheduler.queue.view import QueueView
 from jetbridge.sentences.message import own
-from jetbridge.steps import evictions, waiting, workflows
+from jetbridge.steps import evictions, visits, waiting, workflows
 
 logger = logging.getLogger(__name__)
 
@@ -47,6 +48,9 @@ REVIEW_INTERVAL = timedelta(seconds=REVIEW_SECONDS)
 
 GRANT_RETRY_PERIOD = timedelta(seconds=15)
 """How long a granted request is retried on its host. Placement frees a device a moment after the database does."""
+
+VISIT_PATIENCE = timedelta(seconds=5)
+"""How long a granted request is retried before the visits on its host count as the cause."""
 
 
 class QueueService:
@@ -111,7 +115,7 @@ class QueueService:
     def _apply(self, conn: Connection, view: QueueView) -> list[Operation]:
         """Return the operations to announce."""
         now = view.state.now
-        changed = [self._review_parked(conn, view, each) for each in view.entries.values() if each.parked]
+        changed = self._review_all_parked(conn, view)
         plan = policy.plan(view.state)
         for entry in _stranded(view):  # as after any lost claim, it rolls back and searches all hosts again
             error = ClaimLost(reason="the devices of the server's new host became unavailable during the copy.")
@@ -142,6 +146,12 @@ class QueueService:
                 queue.extend_wait(conn, server, handed_over + HAND_OVER_MARGIN)  # or the stops would be in vain
         return [each for each in changed if each is not None]
 
+    def _review_all_parked(self, conn: Connection, view: QueueView) -> list[Operation | None]:
+        changed: list[Operation | None] = []
+        for entry in (each for each in view.entries.values() if each.parked):
+            changed += _end_visits_in_the_way(conn, view, entry) or [self._review_parked(conn, view, entry)]
+        return changed
+
     def _review_parked(self, conn: Connection, view: QueueView, entry: Entry) -> Operation | None:
         """Retry a parked request on its promised host, withdraw that promise, or end a wait that has timed out."""
         uuid, now = entry.instance_uuid, view.state.now
@@ -157,6 +167,17 @@ class QueueService:
         if state is not None:
             self._reader.note_refusal(view, entry.shape, state.host)
         return None
+
+
+def _end_visits_in_the_way(conn: Connection, view: QueueView, entry: Entry) -> list[Operation | None]:
+    """End the visits on a host that keeps refusing the request to which it is promised, and renew that promise."""
+    state, now = view.fleet.get(entry.compute_node_id or 0), view.state.now
+    if state is None or abs(now - (entry.granted_at or now)) < VISIT_PATIENCE:
+        return []
+    visited = sorted(view.models[state.host].visits)
+    if visited:
+        queue.grant(conn, entry.instance_uuid, entry.compute_node_id, now)
+    return [visits.end_of_server(conn, uuid, VisitEnd.ROOM) for uuid in visited]
 
 
 def _end_if_overdue(conn: Connection, entry: Entry, now: datetime) -> Operation | None:

@@ -16,7 +16,7 @@ from tests.system.support.turns import ONE_MACHINE
 
 pytestmark = pytest.mark.ci
 
-REFUSING = ["stop {}", "delete {}", "ssh {}", "jupyter {}", "run {} -- true", "logs {}", "jobs {}"]
+REFUSING = ["stop {}", "delete {}", "ssh {}", "jupyter {}", "run {} -- true", "logs {}", "jobs {}", "fetch {} results"]
 READING = [
     "cd list {}",
     "deadline {}",

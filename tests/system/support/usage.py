@@ -41,7 +41,8 @@ class Usage:
         for subject, _, resource in grown:
             causes = subject, owners.get(subject), self._owners.get(subject)
             kinds = {kind for _, kind, uuid, _ in operations if uuid in causes}
-            is_declared = any(self._workflows[kind].schedules or self._workflows[kind].takes for kind in kinds)
+            declared = (self._workflows[kind] for kind in kinds)
+            is_declared = any(workflow.schedules or workflow.takes or workflow.gives_way for workflow in declared)
             assert is_declared, f"{subject} took more {resource} without the gate, in one of {sorted(kinds)}"
         self._amounts, self._owners = amounts, owners
         self._unfinished = [number for number, *_, is_unfinished in operations if is_unfinished]

@@ -36,7 +36,8 @@ def test_every_successor_is_a_step_or_the_end(workflow: Workflow) -> None:
 @every_workflow
 def test_every_step_can_be_reached_and_can_reach_the_end(workflow: Workflow) -> None:
     first = next(iter(workflow.steps))
-    assert workflow.steps.keys() - {FOLLOW, WAIT} - reachable(workflow, first, workflow.on_delete) == set()
+    entered_by_code = workflow.steps.keys() & {FOLLOW, WAIT}
+    assert workflow.steps.keys() - reachable(workflow, first, workflow.on_delete, *entered_by_code) == set()
     assert [name for name in workflow.steps if END not in reachable(workflow, name)] == []
 
 

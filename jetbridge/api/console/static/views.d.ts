@@ -137,6 +137,9 @@ type Results = {
   "DELETE /jetbridge/v1/servers/{}/shares/{}": ShareList;
   "POST /jetbridge/v1/servers/{}/tunnels": TunnelResult;
   "GET /jetbridge/v1/servers/{}/verdicts": ServerExplanation;
+  "POST /jetbridge/v1/servers/{}/visits": VisitResult;
+  "PUT /jetbridge/v1/servers/{}/visits/{}": VisitResult;
+  "DELETE /jetbridge/v1/servers/{}/visits/{}": VisitResult;
   "GET /jetbridge/v1/servers/{}/xml": ServerXml;
   "GET /jetbridge/v1/servers/{}/allowed-actions": AllowedActions;
   "GET /jetbridge/v1/shares": ShareList;
@@ -2107,6 +2110,7 @@ type ServerDetail = {
   created_at: string | null;
   fault: string | null;
   footprint: "full" | "without_gpus" | "disks_only";
+  is_visited: boolean;
   hardware_version: number;
   progress: number;
   rescue_image_id: string | null;
@@ -2277,6 +2281,7 @@ type ServerView = {
   created_at: string | null;
   fault: string | null;
   footprint: "full" | "without_gpus" | "disks_only";
+  is_visited: boolean;
   hardware_version: number;
   progress: number;
   rescue_image_id: string | null;
@@ -2699,6 +2704,19 @@ type VgpuView = {
   instance_uuid: string | null;
   server_name: string | null;
   server_deleted: boolean;
+};
+
+type VisitResult = {
+  visit: VisitView;
+};
+
+type VisitView = {
+  id: string;
+  server: string;
+  state: "starting" | "running" | "ending" | "ended";
+  lease_seconds: number;
+  ended_by: "done" | "start" | "stop" | "room" | "failure" | null;
+  sentence: SentenceView | null;
 };
 
 type VolumeDataRecord = {

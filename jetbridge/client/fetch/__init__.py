@@ -1,0 +1,1 @@
+"""Copies files from a guest to this computer. Everything that the guest sends is untrusted."""
