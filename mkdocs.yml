@@ -59,6 +59,7 @@ nav:
   - People and projects:
       - how-to/remote-access.md
       - how-to/authentication.md
+      - how-to/single-sign-on.md
       - how-to/allow.md
       - how-to/quotas.md
   - Hosts:

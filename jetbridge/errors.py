@@ -99,6 +99,10 @@ class Unauthorized(JetbridgeError):
     http_status = 401
 
 
+class AccessEnded(Unauthorized):
+    """The credentials are right, but their account has expired or lapsed."""
+
+
 class Forbidden(JetbridgeError):
     template = "Not authorized: {reason}"
     http_status = 403
@@ -152,6 +156,12 @@ class NotSupported(Invalid):
 
 class ServiceUnavailable(JetbridgeError):
     template = "{reason}"
+    http_status = 503
+
+
+class ProviderFailed(JetbridgeError):
+    template = "The sign-on provider {issuer} is down or misconfigured: {problem}"
+    fix_template = "try again later, or tell an administrator. Passwords and login keys still work."
     http_status = 503
 
 

@@ -41,7 +41,7 @@ RELEASE: Sequence[Phase] = (
     # The test suites here keep both cores busy.
     (
         (
-            "parts ALSO=terraform+clients+peer+openstack+windows",
+            "parts ALSO=terraform+clients+peer+openstack+windows+glewlwyd",
             *("locks", "fresh DEBIAN=12", "fresh DEBIAN=13", "slow", "kill", "joined", "services", "mutants SEED=1"),
         ),
     ),

@@ -64,6 +64,7 @@ repeatable: $(VENV)/.test ## Ten seeds of the simulated team give the same trace
 console: $(VENV)/.console ## The web console's checks and browser tests, and the metrics
 	$(NODE_BIN)/biome ci --error-on-warnings jetbridge/api/console/static
 	$(NODE_BIN)/tsc -p tests/console
+	$(if $(IS_SHORT),,@scripts/setup glewlwyd)
 	$(PYTEST) $(ONLY_CI) tests/console
 
 clients: $(VENV)/$(if $(IS_SHORT),.test,.lab) ## OpenTofu, Packer, Libcloud, fog and promtool

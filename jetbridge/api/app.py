@@ -22,6 +22,7 @@ from jetbridge.api.identity import credentials, forwarding
 from jetbridge.api.identity import routes as identity
 from jetbridge.api.image import routes as image
 from jetbridge.api.jetbridge import (
+    account,
     allowed_actions,
     audit,
     capacity,
@@ -61,6 +62,7 @@ from jetbridge.api.jetbridge import (
     root_disks,
     servers,
     shares,
+    sign_on,
     status,
     tunnels,
     usage,
@@ -112,6 +114,8 @@ _OWN_MODULES = (
     user_resources,
     reassignment,
     users,
+    account,
+    sign_on,
     client,
     images,
     flavor_proposals,
@@ -258,7 +262,7 @@ def create_app(services: ApiServices, authenticator: Authenticator | None = None
     app.add_middleware(KeepReplies, replies=app.state.replies)
     app.add_middleware(ConsoleProxy, services=services)
     app.add_middleware(AuthenticationMiddleware, authenticator=authenticator, backup_notes=services.backup_notes)
-    app.add_middleware(ConsoleSite, auth_strategy=services.settings.auth_strategy)
+    app.add_middleware(ConsoleSite, auth_strategy=services.settings.auth_strategy, issuer=services.settings.sso_issuer)
     app.add_middleware(HostGuard, listen=services.listen, public_endpoint=services.settings.api_public_endpoint)
     app.add_middleware(RequestMiddleware, hops=services.hops)
     return app

@@ -84,6 +84,10 @@ class ApiServices:
         return anyio.CapacityLimiter(limits.IMPORTS.maximum)
 
     @cached_property
+    def sign_on_threads(self) -> anyio.CapacityLimiter:
+        return anyio.CapacityLimiter(4)
+
+    @cached_property
     def imports(self) -> SharedCapacity:
         return SharedCapacity("running imports", limits.IMPORTS.maximum)
 

@@ -338,9 +338,9 @@ class Session:
         if response.status_code in (404, 405) and _message(body) is None:
             return self._not_jetbridge_error(response)
         message = _message(body) or f"{self.base} answered {response.status_code}"
-        if response.status_code == 401:
-            return self._credentials_error(message)
         code = _service_code(response, body)
+        if response.status_code == 401 and code != "AccessEnded":
+            return self._credentials_error(message)
         if response.status_code == 404:
             return ClientError(message + _LIST_HINTS.get(code or "", ""), NOT_FOUND, service_code=code)
         kind = ServiceBusy if response.status_code in _BUSY_STATUSES else ClientError

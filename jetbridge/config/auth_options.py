@@ -56,6 +56,24 @@ class AuthOptions:
     api_enable_instance_password: bool = flag(
         "[api]enable_instance_password", False, "Repeat a request's adminPass in the response. None is ever generated."
     )
+    sso_issuer: str | None = text(
+        "[sso]issuer",
+        None,
+        "The OpenID Connect provider for single sign-on. It needs auth_strategy = http_basic.",
+        "a URL such as https://login.example.org",
+    )
+    sso_client_id: str | None = text("[sso]client_id", None, "Jetbridge's ID at the provider.", "a client ID")
+    sso_client_secret_file: str | None = text(
+        "[sso]client_secret_file", None, "File with the client's secret.", "the path of a file"
+    )
+    sso_ca_file: str | None = text("[sso]ca_file", None, "The provider's authority, if it is not a public one.", PEM)
+    sso_scopes: tuple[str, ...] = listed(
+        "[sso]scopes",
+        (),
+        "The scopes to request besides openid. Empty: those of profile, email and groups that the provider offers.",
+        "scopes separated by commas",
+        item_type=types.String(regex=r"^[!$-~]+\Z"),
+    )
     keystone_authtoken: ServiceConnection = connection(KEYSTONE, _SERVICE_USER)  # noqa: RUF009
     keystone_authtoken_www_authenticate_uri: str | None = text(
         "[keystone_authtoken]www_authenticate_uri",

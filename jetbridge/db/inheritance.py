@@ -10,10 +10,12 @@ from sqlalchemy.engine import Connection
 from jetbridge.db.tables import (
     claims,
     device_holdings,
+    flavor_projects,
     floating_ips,
     images,
     instances,
     key_pairs,
+    quotas,
     reservations,
     volumes,
 )
@@ -43,3 +45,9 @@ def count(conn: Connection, user_id: str, project_id: str | None, now: datetime)
 def has_usage(conn: Connection, user_id: str) -> bool:
     """Return whether the usage reports have device hours of this user."""
     return conn.scalar(sa.select(device_holdings.c.id).where(device_holdings.c.user_id == user_id).limit(1)) is not None
+
+
+def has_grants(conn: Connection, project_id: str) -> bool:
+    """Return whether an admin has given the project a quota or a private flavor, which may precede its first member."""
+    queries = (sa.select(table).where(table.c.project_id == project_id) for table in (quotas, flavor_projects))
+    return any(conn.execute(query.limit(1)).first() for query in queries)

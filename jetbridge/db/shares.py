@@ -22,6 +22,11 @@ def of_project(conn: Connection, project_id: str) -> dict[str, Share]:
     return usable(_offers(conn), project_id)
 
 
+def names_project(conn: Connection, project_id: str) -> bool:
+    """Return whether a host lists this very project for a share."""
+    return any(project_id in share.projects for share in _offers(conn))
+
+
 def same_on_all_hosts(conn: Connection) -> set[str]:
     return same_everywhere(_offers(conn))
 

@@ -13,16 +13,16 @@ import sqlalchemy as sa
 from sqlalchemy.engine import Connection
 from sqlalchemy.exc import DBAPIError
 
-from jetbridge.db import locks
+from jetbridge.db import admittance, locks
 from jetbridge.db.engine import Database
 from jetbridge.db.tables import auth_tokens, console_tickets, ended_access, host_credentials, known_names, logins, users
+from jetbridge.model.admittance import Standing
 from jetbridge.model.ended_access import EndedAccess, Key
 from jetbridge.model.user import KnownName, KnownNames, Login, StoredUser, UserRecords
 
 T = TypeVar("T")
 
 _ALL = users.select()
-_SERIALS = sa.select(logins.c.user_id, logins.c.serial).where(logins.c.serial != "")
 _NAMES = known_names.select()
 _FORMER_NAMES = _NAMES.where(known_names.c.left_at.is_not(None))
 
@@ -59,9 +59,9 @@ def read_records(conn: Connection) -> UserRecords:
     return UserRecords(read(conn), read_logins(conn), read_ended(conn), read_names(conn))
 
 
-def read_with_serials(conn: Connection) -> tuple[Mapping[str, StoredUser], Mapping[str, str]]:
+def read_with_serials(conn: Connection) -> tuple[Mapping[str, StoredUser], Mapping[str, str], Mapping[str, Standing]]:
     """Return what each request needs."""
-    return read(conn), dict(conn.execute(_SERIALS).all())
+    return read(conn), *admittance.serials_and_standings(conn)
 
 
 def try_read(database: Database, reader: Callable[[Connection], T]) -> T | None:

@@ -19,13 +19,16 @@ from typing import Protocol
 import bcrypt
 
 from jetbridge.config.settings import Settings
+from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
-from jetbridge.errors import Conflict, InvalidConfiguration, ServiceUnavailable, Unauthorized
+from jetbridge.errors import Conflict, Forbidden, InvalidConfiguration, ServiceUnavailable, Unauthorized
 from jetbridge.files.watched import WatchedFile
-from jetbridge.identity import credentials, overrides
+from jetbridge.identity import credentials, login_keys, overrides
 from jetbridge.identity.credentials import LOGIN_PREFIX
 from jetbridge.identity.directory import UserDirectory
+from jetbridge.identity.expiry import has_ended, require_access
 from jetbridge.identity.keystone import Keystone
+from jetbridge.identity.login_keys import KEY_PREFIX
 from jetbridge.identity.overrides import digest as _digest
 from jetbridge.identity.throttle import LoginThrottle
 from jetbridge.identity.users import (
@@ -85,7 +88,8 @@ class Authenticator:
     """``users`` is a fixed set of users, a password file that is reloaded when it changes, or None: every caller is
     ``open_as``.
 
-    Correct passwords are cached by a keyed hash, because bcrypt is slow by design.
+    Correct passwords are cached by a keyed hash, because bcrypt is slow by design. Each check of a password, a key, a
+    token or a credential ends in ``_entry``, ``_with_access`` or ``require_access``, which refuse an expired account.
     """
 
     def __init__(
@@ -115,6 +119,11 @@ class Authenticator:
         """Raises ``InvalidConfiguration``."""
         policy = policy_source(settings.policy_file, WITH_KEYSTONE if settings.auth_strategy == "keystone" else {})
         throttle = LoginThrottle(settings.failed_login_burst, settings.failed_login_delay)
+        if settings.sso_issuer and settings.auth_strategy != "http_basic":
+            raise InvalidConfiguration(
+                reason=f"[sso]issuer does not work with [api]auth_strategy={settings.auth_strategy}. Remove the section"
+                " [sso], or use http_basic"
+            )
         match settings.auth_strategy:
             case "none":
                 return cls(policy=policy)
@@ -165,6 +174,11 @@ class Authenticator:
         users = self.users
         return (self.open_as,) if users is None else tuple(entry.principal for entry in users.values())
 
+    def with_access(self) -> list[Principal]:
+        """Return the users who have neither expired nor lapsed."""
+        now = utcnow()
+        return [user for user in self.principals() if not has_ended(user, now)]
+
     def own_users(self) -> tuple[Principal, ...]:
         """Return the users that this service keeps. There are none with Keystone, or without authentication."""
         return self.principals() if self._directory else ()
@@ -189,17 +203,22 @@ class Authenticator:
         return frozenset(each.user_id for each in self.principals() if each.project_id == project_id)
 
     def cached_principal(self, user: str, password: str) -> Principal | None:
-        """Return the user if this password is cached as correct. Does not run bcrypt."""
+        """Return the user if this password is cached as correct, or is a login key. Does not run bcrypt."""
         if (users := self.users) is None:
             return self.open_as
         if user not in users:
             return None
+        if self._directory and login_keys.has_form_of_key(password):
+            for login_key in self._directory.login_keys(
+                user_id=users[user].principal.user_id, digest=_digest(password)
+            ):
+                return _with_access(login_keys.principal_of(login_key, users[user]))
         key = self._cache_key(users[user], password)
         with self._lock:
             if key not in self._password_cache:
                 return None
             self._password_cache.move_to_end(key)
-        return users[user].principal
+        return _with_access(users[user].principal)
 
     def check_password(self, user: str, password: str, client: str = "an unknown address") -> Principal:
         """Raises ``Unauthorized``, with the same message and delay for a wrong user and a wrong password.
@@ -223,7 +242,12 @@ class Authenticator:
             self._password_cache[self._cache_key(entry, password)] = None
             while len(self._password_cache) > PASSWORD_CACHE_SIZE:
                 self._password_cache.popitem(last=False)
-        return entry.principal
+        return _with_access(entry.principal)
+
+    def check_real_password(self, user: str, password: str, client: str) -> None:
+        """Like ``check_password``, but a stolen login key must not become a password or a link."""
+        if self.check_password(user, password, client).has_key:
+            raise Forbidden("A login key does not count as your password here. Give the password, if you have one.")
 
     def check_application_credential(self, wanted: Mapping[str, str], secret: str, client: str) -> Principal:
         """Check the secret of the credential that has the ``wanted`` field values. Raises as ``check_password`` does."""
@@ -248,7 +272,15 @@ class Authenticator:
         found = self._application_credential(id=login.removeprefix(LOGIN_PREFIX))
         if found is None or (entry := self._entry_by_id(found.user_id)) is None:
             raise Unauthorized(reason="the application credential was deleted")
-        return credentials.principal_of(found, entry.principal)
+        return _with_access(credentials.principal_of(found, entry.principal))
+
+    def _with_key(self, login: str) -> Principal:
+        """Return the caller of a login key's login, with the present roles. Raises ``Unauthorized``."""
+        for key in self._directory.login_keys(id=login_keys.id_in(login)) if self._directory else ():
+            entry = self._entry_by_id(key.user_id)
+            if entry and (user := login_keys.principal_of(key, entry)).login == login:
+                return _with_access(user)
+        raise Unauthorized(reason="the login key was deleted, or the user's project changed. Log in again")
 
     def _cache_key(self, entry: PasswordEntry, password: str) -> bytes:
         return hmac.digest(self._key, json.dumps([entry.line, password]).encode(), "sha256")
@@ -278,6 +310,8 @@ class Authenticator:
         stored = self._chain(token)[0]
         if stored.credential.startswith(LOGIN_PREFIX):
             return self._delegated(stored.credential), stored.expires
+        if stored.credential.startswith(KEY_PREFIX):
+            return self._with_key(stored.credential), stored.expires
         entry = self._entry(stored.user_name)
         if stored.credential != _credential(entry):
             raise Unauthorized(reason="the user's password or project changed. Log in again")
@@ -292,6 +326,8 @@ class Authenticator:
         """Return a value with which ``check_credential`` can later check that the caller's login is still valid."""
         if context.delegation:
             return f"{LOGIN_PREFIX}{context.delegation.id}"
+        if context.key_login:
+            return context.key_login
         entry = self._entry_by_id(context.user)
         return context.token or (_credential(entry) if entry else "")
 
@@ -304,9 +340,12 @@ class Authenticator:
             return self.open_as
         if self.keystone:
             return self.keystone.identify("POST", route, {"x-auth-token": credential})
+        if entry := self._entry_by_id(user_id):
+            require_access(entry.principal, utcnow())  # first, because this also works while the database is down
         if credential.startswith(LOGIN_PREFIX):
             return self._delegated(credential)
-        entry = self._entry_by_id(user_id)
+        if credential.startswith(KEY_PREFIX):
+            return self._with_key(credential)
         if entry is None or credential != _credential(entry):
             raise Unauthorized(reason="the user was removed, or has a new password or project")
         return entry.principal
@@ -319,9 +358,9 @@ class Authenticator:
         if self.keystone and self.clock() < principal.expires - EXPIRY_MARGIN_SECONDS:
             with suppress(ServiceUnavailable):
                 self.keystone.identify(method, path, {"x-auth-token": headers["x-auth-token"]})
-        elif principal.delegation:
+        elif principal.delegation or principal.has_key:
             with suppress(ServiceUnavailable):
-                if not self._delegated(principal.login).roles >= principal.roles:
+                if not self.check_credential(principal.user_id, principal.login, path).roles >= principal.roles:
                     raise Unauthorized(reason="the user's roles changed. Log in again")
         elif principal.login:
             current = self._entry(principal.user_name).principal
@@ -333,6 +372,7 @@ class Authenticator:
 
     def _entry(self, user: str) -> PasswordEntry:
         if entry := (self.users or {}).get(user):
+            require_access(entry.principal, utcnow())
             return entry
         raise Unauthorized(reason="the user was removed")
 
@@ -347,6 +387,12 @@ class Authenticator:
             chain.append(stored)
             digest = stored.parent
         return chain
+
+
+def _with_access(user: Principal) -> Principal:
+    """Raises ``AccessEnded``."""
+    require_access(user, utcnow())
+    return user
 
 
 def _credential(entry: PasswordEntry) -> str:

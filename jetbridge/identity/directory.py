@@ -7,19 +7,22 @@ import secrets
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from datetime import datetime
+from typing import Any, TypeVar
 
 from jetbridge import limits
-from jetbridge.db import application_credentials, mailboxes, queue_users
+from jetbridge.db import admittance, application_credentials, mailboxes, queue_users
+from jetbridge.db import login_keys as key_rows
 from jetbridge.db import users as rows
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
 from jetbridge.errors import Conflict, Invalid, NotFound, ServiceUnavailable, Unauthorized
-from jetbridge.identity import credentials, endings, known_names, namesakes, overrides
+from jetbridge.identity import credentials, endings, expiry, known_names, login_keys, namesakes, overrides
 from jetbridge.identity.endings import Lines
 from jetbridge.identity.overrides import NO_PASSWORD, Account, digest
 from jetbridge.identity.users import PasswordEntry, Principal, hash_password, hashed_line
+from jetbridge.model.admittance import LoginKey, Standing
 from jetbridge.model.application_credential import ApplicationCredential
 from jetbridge.model.user import (
     DEFAULT_INVITATION_HOURS,
@@ -30,13 +33,15 @@ from jetbridge.model.user import (
 
 logger = logging.getLogger(__name__)
 
+T = TypeVar("T")
+
 RETRY_SECONDS = 2.0
 """How long logins use the last known users after a failed read, so that each does not wait for a dead server."""
 
 
 Accounts = Mapping[str, Account]
-_Stored = tuple[Mapping[str, StoredUser], Mapping[str, str]]
-"""The stored users, and the serials of their logins."""
+_Stored = tuple[Mapping[str, StoredUser], Mapping[str, str], Mapping[str, Standing]]
+"""The stored users, the serials of their logins, and their standings."""
 
 
 @dataclass(frozen=True)
@@ -45,6 +50,56 @@ class _Snapshot:
     stored: _Stored
     accounts: Accounts
     entries: Mapping[str, PasswordEntry]
+
+
+@dataclass
+class Edit:
+    """A transaction that holds the users' lock."""
+
+    conn: Connection
+    lines: Lines
+    records: UserRecords
+    now: datetime
+
+    def accounts(self) -> Accounts:
+        return _accounts(self.lines, (self.records.users, self.records.serials, admittance.standings(self.conn)))
+
+    def account_of(self, caller: Principal) -> Account:
+        """Raises ``Unauthorized`` if the caller's access has ended since the request began."""
+        account = self.accounts().get(caller.user_name)
+        if account is None or caller.login not in self._logins(account.entry):
+            raise Unauthorized(reason="the user's password or project changed. Log in again")
+        expiry.require_access(account.entry.principal, self.now)
+        return account
+
+    def _logins(self, entry: PasswordEntry) -> list[str]:
+        keys = key_rows.listing(self.conn, user_id=entry.principal.user_id)
+        return [entry.principal.login, *(login_keys.principal_of(key, entry).login for key in keys)]
+
+    def store(self, row: StoredUser, *, by_owner: bool = False) -> None:
+        """A change ``by_owner`` keeps the user's application credentials and link."""
+        changed = endings.with_row(self.lines, self.records, row, self.now, secrets.token_hex(16))
+        self.records = _save(self.conn, self.lines, self.records, changed, keeps_credentials=by_owner)
+
+    def set_expiry(self, name: str, expires: str | None) -> None:
+        """Take the user out of their rule's care, and set the date unless it is None."""
+        accounts = self.accounts()
+        before = admittance.term(self.conn, accounts[name].entry.principal.user_id)
+        expires_at = before.expires_at if expires is None else expiry.parse_expiry(expires, self.now)
+        if expires is not None and expires_at is not None:
+            expiry.require_lasting_admin(accounts, accounts[name], self.now)
+        if (after := replace(before, expires_at=expires_at, rule_id=None)) != before:
+            admittance.save(self.conn, replace(after, changed_at=self.now))
+        if expiry.has_ended(user := self.accounts()[name].entry.principal, self.now):
+            self.end_access(user)
+
+    def end_access(self, user: Principal) -> None:
+        """Record that the user's end has passed, and cancel their queued work."""
+        assert user.end is not None
+        term = admittance.term(self.conn, user.user_id)
+        if term.ended_at != user.end.at:
+            admittance.save(self.conn, replace(term, ended_at=user.end.at))
+        queue_users.cancel_requests(self.conn, user.user_id, user.project_id, self.now, has_expired=True)
 
 
 class UserDirectory:
@@ -65,12 +120,16 @@ class UserDirectory:
         self._lines = lines
         self._database = database
         self._clock = clock
-        self._last = _Snapshot({}, ({}, {}), {}, {})
+        self._last = _Snapshot({}, ({}, {}, {}), {}, {})
         self._recorded_lines: Lines | None = None
         self._retry_at = 0.0
 
     def accounts(self) -> Accounts:
         return self._snapshot().accounts
+
+    def last_read(self) -> Accounts:
+        """Return the accounts without using the database."""
+        return self._last.accounts
 
     def entries(self) -> Mapping[str, PasswordEntry]:
         """Return the users by name. Each principal has its ``login``."""
@@ -99,9 +158,8 @@ class UserDirectory:
             self._retry_at = time.monotonic() + RETRY_SECONDS
         stored = stored or last.stored
         if lines is not last.lines or stored != last.stored:
-            users, serials = stored
-            accounts = overrides.accounts(lines, users)
-            entries = {name: _with_login(each.entry, serials) for name, each in accounts.items()}
+            accounts = _accounts(lines, stored)
+            entries = {name: each.entry for name, each in accounts.items()}
             last = self._last = _Snapshot(lines, stored, accounts, entries)
         return last
 
@@ -109,7 +167,11 @@ class UserDirectory:
         """Read the stored users. If the lines are new, first record their effect."""
         if lines is self._recorded_lines or not (lines and self._records_edits):  # a missing file removes no user
             return rows.try_read(self._database, rows.read_with_serials)
-        if (records := rows.try_read(self._database, rows.read_records)) is None:
+        records, standings = (
+            rows.try_read(self._database, rows.read_records),
+            rows.try_read(self._database, admittance.standings),
+        )
+        if records is None or standings is None:
             return None
         if (settled := _settled(lines, records)) != records:
             try:
@@ -117,9 +179,9 @@ class UserDirectory:
             except ServiceUnavailable as error:
                 logger.warning("Could not record the changes to the password file; will retry: %s", error)
                 self._retry_at = time.monotonic() + RETRY_SECONDS
-                return settled.users, settled.serials
+                return settled.users, settled.serials, standings
         self._recorded_lines = lines
-        return settled.users, settled.serials
+        return rows.try_read(self._database, rows.read_with_serials)
 
     def _locked(self, conn: Connection) -> tuple[Lines, UserRecords, UserRecords]:
         """Lock the users. Return the lines, the records as stored, and the records with the effect of the lines."""
@@ -127,52 +189,72 @@ class UserDirectory:
         lines, stored = self._lines(), rows.read_records(conn)
         return lines, stored, _settled(lines, stored)
 
-    def _change(self, change: Callable[[Lines, Accounts], StoredUser], *, by_owner: bool = False) -> Account:
-        """Store the row that ``change`` returns. A change ``by_owner`` keeps the user's application credentials."""
+    def edit(self, change: Callable[[Edit], T]) -> T:
+        """Run ``change`` in one transaction, after recording the effect of the password file."""
 
-        def write(conn: Connection) -> Account:
+        def write(conn: Connection) -> T:
             lines, before, records = self._locked(conn)
-            row = change(lines, overrides.accounts(lines, records.users))
-            records = _save(conn, lines, before, records)
-            changed = endings.with_row(lines, records, row, utcnow(), secrets.token_hex(16))
-            _save(conn, lines, records, changed, keeps_credentials=by_owner)
-            return _account(lines, row)
+            return change(Edit(conn, lines, _save(conn, lines, before, records), utcnow()))
 
         return self._database.write(write)
 
-    def add(self, name: str, project: str, roles: Sequence[str], password: str | None) -> Account:
+    def _change(self, change: Callable[[Lines, Accounts], StoredUser], *, by_owner: bool = False) -> Account:
+        """Store the row that ``change`` returns."""
+
+        def write(edit: Edit) -> Account:
+            row = change(edit.lines, edit.accounts())
+            edit.store(row, by_owner=by_owner)
+            return edit.accounts()[row.name]
+
+        return self.edit(write)
+
+    def add(
+        self, name: str, project: str, roles: Sequence[str], password: str | None, expires: str = expiry.NEVER
+    ) -> Account:
         """Add a user. Without a password, the user cannot log in before redeeming an invitation."""
         hashed = NO_PASSWORD if password is None else hash_password(password)
-        _check(name, project, roles)
+        check_user(name, project, roles)
 
-        def added(lines: Lines, accounts: Accounts) -> StoredUser:
+        def added(edit: Edit) -> Account:
+            accounts = edit.accounts()
             if name in accounts:
                 raise Conflict(f"User {name!r} already exists. Give it a new password or a new invitation instead.")
             limits.USERS.check([*accounts, name])
-            new = overrides.unchanged(name, lines.get(name))
-            return replace(new, password_hash=hashed, project=project, roles=",".join(roles))
+            new = overrides.unchanged(name, edit.lines.get(name))
+            edit.store(replace(new, password_hash=hashed, project=project, roles=",".join(roles)))
+            edit.set_expiry(name, expires)
+            return edit.accounts()[name]
 
-        return self._change(added)
+        return self.edit(added)
 
     def update(
-        self, key: str, project: str | None = None, roles: Sequence[str] | None = None, password: str | None = None
+        self,
+        key: str,
+        project: str | None = None,
+        roles: Sequence[str] | None = None,
+        password: str | None = None,
+        expires: str | None = None,
     ) -> Account:
         """Change the values that are not None. A new password cancels the user's invitation."""
-        _check("user", "project" if project is None else project, ["member"] if roles is None else roles)
+        check_user("user", "project" if project is None else project, ["member"] if roles is None else roles)
         changes: dict[str, Any] = {} if password is None else _with_password(password)
         if project is not None:
             changes["project"] = project
         if roles is not None:
             changes["roles"] = ",".join(roles)
 
-        def updated(lines: Lines, accounts: Accounts) -> StoredUser:
+        def updated(edit: Edit) -> Account:
+            accounts = edit.accounts()
             before = find(accounts, key)
             after = replace(before.stored, **changes)
-            if not _account(lines, after).is_active_admin:
+            if not _account(edit.lines, after).is_active_admin:
                 _require_another_admin(accounts, before)
-            return after
+            if changes:
+                edit.store(after)
+            edit.set_expiry(after.name, expires)
+            return edit.accounts()[after.name]
 
-        return self._change(updated)
+        return self.edit(updated)
 
     def change_own_password(self, key: str, password: str) -> None:
         """Unlike a reset by an admin, this keeps the user's application credentials."""
@@ -182,7 +264,7 @@ class UserDirectory:
     def remove(self, key: str) -> Account:
         def write(conn: Connection) -> Account:
             lines, before, records = self._locked(conn)
-            accounts = overrides.accounts(lines, records.users)
+            accounts = _accounts(lines, (records.users, records.serials, admittance.standings(conn)))
             account = find(accounts, key)
             _require_another_admin(accounts, account)
             _save(
@@ -213,11 +295,11 @@ class UserDirectory:
 
     def redeem(self, secret: str, password: str) -> Account:
         """Set the invited user's password, and use up the invitation."""
-        self._invited(self.accounts(), secret)  # a wrong secret must cost neither a bcrypt run nor a write lock
+        self.invited(self.accounts(), secret)  # a wrong secret must cost neither a bcrypt run nor a write lock
         changes = _with_password(password)
-        return self._change(lambda lines, accounts: replace(self._invited(accounts, secret).stored, **changes))
+        return self._change(lambda lines, accounts: replace(self.invited(accounts, secret).stored, **changes))
 
-    def _invited(self, accounts: Mapping[str, Account], secret: str) -> Account:
+    def invited(self, accounts: Mapping[str, Account], secret: str) -> Account:
         wanted = digest(secret)
         for account in accounts.values():
             if account.stored.invitation == wanted and (account.stored.invitation_expires or 0) > self._clock():
@@ -230,18 +312,20 @@ class UserDirectory:
         with self._database.read() as conn:
             return application_credentials.listing(conn, **equal)
 
+    def login_keys(self, **equal: str) -> list[LoginKey]:
+        """Return the login keys that have these field values."""
+        self.notice_edits()
+        with self._database.read() as conn:
+            return key_rows.listing(conn, **equal)
+
     def add_credential(self, user: Principal, credential: ApplicationCredential) -> None:
         """Raises ``Unauthorized`` if the user's access has ended since the request began."""
 
-        def write(conn: Connection) -> None:
-            lines, before, records = self._locked(conn)
-            records = _save(conn, lines, before, records)
-            account = overrides.accounts(lines, records.users).get(user.user_name)
-            if account is None or _with_login(account.entry, records.serials).principal.login != user.login:
-                raise Unauthorized(reason="the user's password or project changed. Log in again")
-            credentials.add(conn, credential)
+        def write(edit: Edit) -> None:
+            edit.account_of(user)
+            credentials.add(edit.conn, credential)
 
-        self._database.write(write)
+        self.edit(write)
 
     def delete_credential(self, credential_id: str) -> None:
         def write(conn: Connection) -> None:
@@ -259,7 +343,7 @@ def find(accounts: Mapping[str, Account], key: str) -> Account:
     raise NotFound(f"User {key!r} could not be found. `jetbridge user list` shows the users.")
 
 
-def _check(name: str, project: str, roles: Sequence[str]) -> None:
+def check_user(name: str, project: str, roles: Sequence[str]) -> None:
     """Raise ``Invalid`` unless the values fit the limits and form a valid line of a password file."""
     limits.USER_ROLES.check(roles)
     for field, value in (("user", name), ("project", project)):
@@ -294,6 +378,7 @@ def _save(
     namesakes.announce(conn, stored, after, utcnow())
     for user_id in reset:
         credentials.end(conn, application_credentials.listing(conn, user_id=user_id))
+    _end_sign_ons(conn, stored, after, reset)
     for user_id, old in stored.logins.items():
         if user_id not in after.logins or after.logins[user_id].project_id != old.project_id:
             queue_users.cancel_requests(conn, user_id, old.project_id, utcnow())
@@ -305,11 +390,39 @@ def _save(
     return after
 
 
+def _end_sign_ons(conn: Connection, before: UserRecords, after: UserRecords, reset: set[str]) -> None:
+    """End login keys with the password. End a link with its account, and when someone else has replaced the password.
+
+    Whoever knew the old password may have made the link. A link to an arrival's ID is an earlier namesake's.
+    """
+    passwords = {user_id: login.password for user_id, login in after.logins.items()}
+    changed = {user_id for user_id, login in before.logins.items() if passwords.get(user_id) != login.password}
+    for user_id in sorted(changed):
+        key_rows.end(conn, utcnow(), user_id=user_id)
+    for user_id in sorted((changed & reset) | known_names.arrivals(before, after)):
+        admittance.block(conn, user_id, utcnow())
+
+
+def _accounts(lines: Lines, stored: _Stored) -> Accounts:
+    """Return the accounts by name. Each principal has its ``login`` and its ``end``."""
+    users, serials, standings = stored
+    plain = overrides.accounts(lines, users)
+    accounts = {name: replace(account, entry=_with_login(account.entry, serials)) for name, account in plain.items()}
+    return expiry.with_ends(accounts, standings)
+
+
 def _with_login(entry: PasswordEntry, serials: Mapping[str, str]) -> PasswordEntry:
     login = overrides.credential(entry, serials.get(entry.principal.user_id, ""))
     return replace(entry, principal=replace(entry.principal, login=login))
 
 
-def _require_another_admin(accounts: Mapping[str, Account], account: Account) -> None:
-    if account.is_active_admin and sum(each.is_active_admin for each in accounts.values()) == 1:
+def is_last_admin(accounts: Accounts, account: Account, now: datetime) -> bool:
+    """Return whether no other admin can log in with a password."""
+    admins = (other for other in accounts.values() if other.is_active_admin)
+    with_access = [admin.stored.name for admin in admins if not expiry.has_ended(admin.entry.principal, now)]
+    return with_access == [account.stored.name]
+
+
+def _require_another_admin(accounts: Accounts, account: Account) -> None:
+    if is_last_admin(accounts, account, utcnow()):
         raise Conflict(f"{account.stored.name!r} is the last user with the role admin. Add another admin first.")

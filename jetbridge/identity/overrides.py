@@ -7,14 +7,17 @@ A stored row has digests of the line as it was when the row was written: ``file_
 from __future__ import annotations
 
 import hashlib
+import secrets
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from jetbridge.identity.users import PasswordEntry, parse_user
+from jetbridge.model.admittance import Standing
 from jetbridge.model.user import StoredUser
 
 NO_PASSWORD = "$2b$10$" + "." * 53
 """The hash of an invited user. No password matches it."""
+_SIGN_ON_SALT = "$2b$10$" + "single.sign.on".ljust(22, ".")
 
 
 @dataclass(frozen=True)
@@ -23,14 +26,25 @@ class Account:
 
     entry: PasswordEntry
     stored: StoredUser
+    standing: Standing = field(default_factory=Standing)
+
+    @property
+    def is_linked(self) -> bool:
+        return self.standing.signed_in_at is not None
 
     @property
     def has_password(self) -> bool:
-        return self.entry.bcrypt_hash != NO_PASSWORD.encode()
+        hashed = self.entry.bcrypt_hash.decode()
+        return hashed != NO_PASSWORD and not hashed.startswith(_SIGN_ON_SALT)
 
     @property
     def is_active_admin(self) -> bool:
         return self.has_password and "admin" in self.entry.principal.roles
+
+
+def unusable_password() -> str:
+    """Return a new hash that no password matches. Like any new hash, it ends what the earlier one gave."""
+    return _SIGN_ON_SALT + secrets.token_hex(16)[:31]
 
 
 def digest(text: str) -> str:

@@ -17,6 +17,7 @@ import bcrypt
 
 from jetbridge.errors import Invalid, InvalidConfiguration
 from jetbridge.files.textfile import NotText, read_text
+from jetbridge.model.admittance import End
 from jetbridge.model.application_credential import Delegation
 from jetbridge.model.context import ADMIN_ID, RequestContext
 from jetbridge.model.user import MIN_PASSWORD_CHARACTERS, stable_id
@@ -46,9 +47,16 @@ class Principal:
     expires: float = field(default=0.0, compare=False, repr=False)
     """When a Keystone token expires, as a Unix time."""
     delegation: Delegation | None = field(default=None, compare=False, repr=False)
+    has_key: bool = field(default=False, compare=False, repr=False)
+    """Whether the caller has logged in with a login key."""
+    end: End | None = field(default=None, compare=False, repr=False)
+    """When the user's account stops working."""
 
     def context(self, request_id: str) -> RequestContext:
-        return RequestContext(self.user_id, self.project_id, self.roles, request_id, delegation=self.delegation)
+        key_login = self.login if self.has_key else None
+        return RequestContext(
+            self.user_id, self.project_id, self.roles, request_id, delegation=self.delegation, key_login=key_login
+        )
 
 
 ADMIN = Principal(ADMIN_ID, "admin", ADMIN_ID, "admin", frozenset(ALL_ROLES))

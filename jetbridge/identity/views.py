@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
+from jetbridge.db.clock import utcnow
 from jetbridge.formats.invitation import Invitation
+from jetbridge.identity.expiry import has_ended
 from jetbridge.identity.overrides import Account
-from jetbridge.views.users import InvitationView, UserView
+from jetbridge.views.users import InvitationView, UserStatus, UserView
 
 
 def user_view(account: Account) -> UserView:
@@ -17,9 +19,24 @@ def user_view(account: Account) -> UserView:
         "roles": sorted(principal.roles),
         "id": principal.user_id,
         "project_id": principal.project_id,
-        "status": "active" if account.has_password else "invited",
+        "status": _status(account),
         "invitation_expires_at": _expiry(account),
+        "has_password": account.has_password,
+        "linked": account.is_linked,
+        "expires_at": iso_time(account.standing.expires_at),
+        "access_ends_at": iso_time(principal.end.at if principal.end else None),
     }
+
+
+def _status(account: Account) -> UserStatus:
+    principal, now = account.entry.principal, utcnow()
+    if has_ended(principal, now):
+        return "expired" if account.standing.has_expired(now) else "lapsed"
+    return "active" if account.has_password or account.is_linked else "invited"
+
+
+def iso_time(moment: datetime | None) -> str | None:
+    return None if moment is None else f"{moment:%Y-%m-%dT%H:%M:%SZ}"
 
 
 def invitation_view(account: Account, invitation: Invitation) -> InvitationView:

@@ -56,6 +56,7 @@ def consequences(remote: RemoteAccess, before: Settings, clients: Clients) -> It
         yield from _for_users(
             remote, before, old_url, f"the users {some(users, NAMES_SHOWN)}" if users else "all users"
         )
+    yield from _for_provider(remote, before, old_url)
     old_host = urlsplit(old_url).hostname
     if clients.hosts != [] and old_host != urlsplit(remote.url).hostname:
         hosts = f"the joined hosts {some(clients.hosts, NAMES_SHOWN)}" if clients.hosts else "any joined hosts"
@@ -64,6 +65,11 @@ def consequences(remote: RemoteAccess, before: Settings, clients: Clients) -> It
             " here. For each, then run `jetbridge hosts token NAME` here and `jetbridge join TOKEN` there. Their"
             " guests keep running"
         )
+
+
+def _for_provider(remote: RemoteAccess, before: Settings, old_url: str) -> Iterator[str]:
+    if before.sso_issuer and old_url != remote.url:
+        yield f"single sign-on works again once you register the address {remote.url}/ui/ at {before.sso_issuer}"
 
 
 def _for_users(remote: RemoteAccess, before: Settings, old_url: str, users: str) -> Iterator[str]:

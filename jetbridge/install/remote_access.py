@@ -162,8 +162,8 @@ def _with_flag(command: str, flag: str, value: str) -> str:
     return changed if count else f"{command} {flag} {value}"
 
 
-def with_api_options(text: str, options: Mapping[str, object | None]) -> str:
-    """Set options of the section ``[api]``, or remove those that are None. All other lines stay."""
+def with_api_options(text: str, options: Mapping[str, object | None], group: str = "api") -> str:
+    """Set options of the section ``group``, or remove those that are None. All other lines stay."""
     lines_to_add = {
         name: f"{name} = {value}".replace("$", "$$") for name, value in options.items() if value is not None
     }
@@ -173,15 +173,15 @@ def with_api_options(text: str, options: Mapping[str, object | None]) -> str:
         if header := re.match(r"\[(.*)\]", line):
             section = header[1].lower()
         name = re.split("[=:]", line)[0].rstrip()
-        if section == "api" and name in options:
+        if section == group and name in options:
             lines_to_add.pop(name, None)
             lines += [new_lines[name]] if name in new_lines else []
         else:
             lines.append(line)
-        if section == "api" and line.strip() and not line.lstrip().startswith(("#", ";")):
+        if section == group and line.strip() and not line.lstrip().startswith(("#", ";")):
             section_end = len(lines)
     if section_end is None:
-        lines += ["", "[api]"]
+        lines += ["", f"[{group}]"]
         section_end = len(lines)
     return "\n".join([*lines[:section_end], *lines_to_add.values(), *lines[section_end:]]) + "\n"
 

@@ -47,7 +47,7 @@ _STATE_FILE = re.compile(
     r"|backup-(credential\.sha256|failure)"
 )
 _CONFIG_FILE = re.compile(
-    r"(jetbridge\.conf|users|clouds\.yaml|tls/(ca|server|own|own-ca)\.(pem|key)|units/jetbridge(-helper|-compute|-network)?\.service)"
+    r"(jetbridge\.conf|users|sso-secret|sso-ca\.pem|clouds\.yaml|tls/(ca|server|own|own-ca)\.(pem|key)|units/jetbridge(-helper|-compute|-network)?\.service)"
     r"(\.\d{8}-\d{6}(-\d+)?\.bak)?"
 )
 

@@ -29,6 +29,8 @@ class RequestContext:
     """The caller's Keystone token, for requests to other services on the caller's behalf."""
     delegation: Delegation | None = field(default=None, compare=False, repr=False)
     """Set by the API if the caller has logged in with an application credential."""
+    key_login: str | None = field(default=None, compare=False, repr=False)
+    """Set by the API if the caller has logged in with a login key. Their consoles and tunnels are tied to it."""
 
     @property
     def is_admin(self) -> bool:

@@ -9,6 +9,8 @@ PASSWORD = "password"
 """The kind of a user's password. Its subject is the user's id."""
 APPLICATION_CREDENTIAL = "application_credential"
 """Its subject is the credential's id. The restore itself deletes the credential from the backup's database."""
+LOGIN_KEY = "login_key"
+"""Its subject is the key's id. A restore treats it like an application credential."""
 PROJECT_AND_ROLES = "project_and_roles"
 """A change through the API. Its subject is the user's id, and its secret is random: it shows which database is later."""
 

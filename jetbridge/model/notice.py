@@ -43,6 +43,7 @@ class Kind(enum.StrEnum):
     VOLUME_DELETED = "volume_deleted"
     QUOTA_CHANGED = "quota_changed"
     RULES_CHANGED = "rules_changed"
+    ACCESS_ENDING = "access_ending"
     RESERVATION_CHANGED = "reservation_changed"
     RESERVATION_CANCELLED = "reservation_cancelled"
     GPU_WANTED = "gpu_wanted"
@@ -123,7 +124,14 @@ OF_RESERVATIONS = (
     Kind.RESERVATION_CANCELLED,
 )
 OF_VOLUMES = (Kind.VOLUME_CHANGED, Kind.VOLUME_DELETED)
-LASTING = (Kind.GPU_WANTED, Kind.CRASHED, Kind.UNREACHABLE, Kind.STOP_WARNING, Kind.RESERVATION_AT_RISK)
+LASTING = (
+    Kind.GPU_WANTED,
+    Kind.CRASHED,
+    Kind.UNREACHABLE,
+    Kind.STOP_WARNING,
+    Kind.RESERVATION_AT_RISK,
+    Kind.ACCESS_ENDING,
+)
 """The owners' notices that describe a state. The others report an event."""
 
 KEPT_FOR = timedelta(days=30)
@@ -164,6 +172,7 @@ _TITLES = {
     Kind.VOLUME_DELETED: "Volume {} was deleted",
     Kind.QUOTA_CHANGED: "Your quota was changed",
     Kind.RULES_CHANGED: "Servers of flavor {} have new limits",
+    Kind.ACCESS_ENDING: "The access of {} ends soon",
     Kind.RESERVATION_CHANGED: "Reservation {} was changed",
     Kind.RESERVATION_CANCELLED: "Reservation {} was cancelled",
     Kind.RESERVATION_BEGUN: "Reservation {} has begun",
@@ -220,6 +229,7 @@ _PAGES = {
     **dict.fromkeys((*OF_RESERVATIONS, Kind.RESERVATION_UNUSED), "/ui/#/queue"),
     **dict.fromkeys((Kind.INHERITED, Kind.GPUS_LEFT, Kind.LEFT_GPU_WANTED), "/ui/#/users"),
     **dict.fromkeys((Kind.FLAVOR_UNUSABLE, Kind.FLAVORS_LEAVE_GPUS), "/ui/#/flavors"),
+    Kind.ACCESS_ENDING: "/ui/#/account",
     Kind.SERVERS_FAILED: "/ui/#/servers?status=ERROR",
     Kind.BACKUP_NOT_SET_UP: "/ui/manual/how-to/backup.md",
 }

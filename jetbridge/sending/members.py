@@ -25,7 +25,7 @@ class Members:
 
     def known_admins(self) -> set[str]:
         """Return the ids of the admins, apart from Keystone's."""
-        users = self._authenticator.principals()
+        users = self._authenticator.with_access()
         contexts = (self._context(each.user_id, each.project_id, each.roles) for each in users)
         return {context.user for context in contexts if gets_faults(context)}
 
@@ -49,7 +49,7 @@ class Members:
     def _roles(self, user_id: str) -> Mapping[str, frozenset[str]]:
         if keystone := self._authenticator.keystone:
             return keystone.roles_by_project(user_id)
-        return {each.project_id: each.roles for each in self._authenticator.principals() if each.user_id == user_id}
+        return {each.project_id: each.roles for each in self._authenticator.with_access() if each.user_id == user_id}
 
     def _context(self, user_id: str, project_id: str, roles: frozenset[str]) -> RequestContext:
         return RequestContext(user_id, project_id, roles, "", self._authenticator.policy())

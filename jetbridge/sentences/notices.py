@@ -141,8 +141,9 @@ _FOR_OWNERS = {
 }
 
 _LEFT = (
-    "User {user} [was removed{removed:if}|has changed project], and has left {things} behind."
-    " `jetbridge user reassign {user:argument}` frees the GPUs[. With `--to USER`, a colleague gets the servers{removed:if}]"
+    "User {user} [was removed{removed:if}|has had no access since {ended:time}|has changed project], and has left {things}"
+    " behind. `jetbridge user reassign {user:argument}` frees the GPUs[. With `--to USER`, a colleague gets the servers"
+    "{removed:if}|, after `jetbridge user remove {user:argument}`{ended:if}]"
 )
 
 _BACKUP_LOG = "See `journalctl -u jetbridge-backup`"
@@ -257,6 +258,14 @@ _FOR_ADMINS = {
         "[ on {host} and {other_hosts}]. The reason on host {host}: {detail}"
         "[. It tries that host again at about {retry:time}|. It should start at {start:time}]"
         "[. Stopped servers fill it: {stopped}|. See `jetbridge flavor resize --existing`{too_large:if}]"
+    ),
+    "users.expiring": Words(
+        "Your account expires at {end:time}. Your logins then stop working, and your waiting requests are cancelled."
+        " Copy what you need before, or ask an administrator for a later date"
+    ),
+    "users.lapsing": Words(
+        "Your account lapses at {end:time}, and your waiting requests are then cancelled."
+        " To keep it, sign in to the web console with single sign-on"
     ),
     "users.would_inherit": Words(_EARLIER + ", so a new user {user} would inherit {things}"),
     "users.inherited": Words(

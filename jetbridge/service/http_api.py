@@ -12,6 +12,7 @@ from jetbridge.api.jetbridge.network_adoption import adopt_if_requested
 from jetbridge.api.services import ApiServices
 from jetbridge.files.backup_notes import BackupNotes
 from jetbridge.identity.authenticator import Authenticator
+from jetbridge.identity.expiry_watch import CHECK_SECONDS, ExpiryWatch
 from jetbridge.identity.limits import UnifiedLimits
 from jetbridge.image.client import ImageClient
 from jetbridge.model.notice import FAULT_CHECK_SECONDS
@@ -84,6 +85,7 @@ def start_http_api(
     process.on_hangup += [authenticator.principals, authenticator.policy, server.reload_certificate]
     if authenticator.password_file:
         process.ticker.add("password file", PASSWORD_FILE_SECONDS, authenticator.notice_edits)
+        process.ticker.add("expiry", CHECK_SECONDS, ExpiryWatch(authenticator.require_directory()).check)
     if server.certificate:
         server.warn_of_expiry()
         process.ticker.add("certificate", 24 * HOUR, server.warn_of_expiry)

@@ -29,6 +29,8 @@ def named_by(settings: Settings) -> dict[Path, str]:
     named = [
         *((path, purpose) for path, purpose in sources.items() if os.path.isfile(path)),
         (settings.http_basic_auth_user_file, USERS),
+        (settings.sso_client_secret_file, "sign-on secret"),
+        (settings.sso_ca_file, "sign-on provider's authority"),
         (settings.policy_file, "policy file"),
         (settings.image_dir, IMAGES),
         (settings.api_ssl_ca_file, AUTHORITY),

@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
-from jetbridge.db import backup_users
+from jetbridge.db import backup_admittance, backup_users
 from jetbridge.db.clock import utcnow
 from jetbridge.errors import JetbridgeError
 from jetbridge.identity import endings, overrides
@@ -23,6 +23,11 @@ UNKNOWN = "users may have the access that they had at the backup: repeat any lat
 CREDENTIALS_UNKNOWN = (
     "the backup's application credentials work again, even those that were deleted since."
     " `openstack application credential list --user NAME` lists them"
+)
+ADMITTANCE_KEPT = "expiry dates, and the links, blocks and rules of single sign-on, stay as they were last set"
+ADMITTANCE_UNKNOWN = (
+    "expiry dates, login keys, and the links, blocks and rules of single sign-on are those of the backup."
+    " Check `jetbridge user list` and `jetbridge user admit`"
 )
 
 Accounts = Mapping[str, Account]
@@ -44,6 +49,7 @@ def keep_access_ended(manifest: Manifest, staged: Sequence[tuple[Entry, Path]], 
     restored = endings.carry_over(backup, current.ended if current else {})
     backup_users.end_access(copy, restored.ended)
     deleted, remaining = backup_users.end_credentials(copy)
+    backup_admittance.end_login_keys(copy)
     if not lines:
         return []
     if not backup_users.have_common_history(copy, state / MAIN_DATABASE):
@@ -57,6 +63,7 @@ def keep_access_ended(manifest: Manifest, staged: Sequence[tuple[Entry, Path]], 
     if report and not backup.logins:
         report.append("the backup is of an earlier release. If you go back to it, repeat these changes to users")
     report += map(_stays_ended, deleted)
+    report += _keep_admittance(copy, state / MAIN_DATABASE, is_related=current is not None)
     if current:
         report += _brought_back(overrides.accounts(lines, current.users), in_backup, after)
     else:
@@ -75,6 +82,12 @@ def _keep_later_access(
         return backup.users
     users = endings.with_later_access(lines, backup, current)
     return users if backup_users.set_users(copy, users) else backup.users
+
+
+def _keep_admittance(copy: Path, present: Path, *, is_related: bool) -> list[str]:
+    if is_related and backup_admittance.carry_over(copy, present):
+        return [ADMITTANCE_KEPT]
+    return [ADMITTANCE_UNKNOWN] if backup_admittance.is_in_use(copy) else []
 
 
 def _stays_ended(credential: ApplicationCredential) -> str:

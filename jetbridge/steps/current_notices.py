@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 
 from jetbridge.db import (
     actions,
+    admittance,
     device_health,
     guest_warnings,
     load,
@@ -53,6 +54,7 @@ def still_true(conn: Connection, found: Sequence[Notice], now: datetime) -> list
         each for each in found if each.kind in _FINAL or (each.kind is Kind.VOLUME_CHANGED and _has_size(conn, each))
     ]
     holding += _still_deleted(conn, found)
+    holding += _still_ending(conn, found, now)
     holding += [each for each in found if each.project_id is None and _fault_lasts(conn, each)]
     ids = {each.id for each in holding}
     return [each for each in found if each.id in ids]
@@ -79,6 +81,13 @@ def _still_deleted(conn: Connection, told: Sequence[Notice]) -> list[Notice]:
     deletions = [notice for notice in told if notice.kind is Kind.DELETED]
     undeleted = servers.get_unlocked(conn, [notice.subject for notice in deletions])
     return [notice for notice in deletions if notice.subject not in undeleted]
+
+
+def _still_ending(conn: Connection, told: Sequence[Notice], now: datetime) -> list[Notice]:
+    warnings = [notice for notice in told if notice.kind is Kind.ACCESS_ENDING]
+    standings = admittance.standings(conn) if warnings else {}
+    ends = {user_id: standing.end.at for user_id, standing in standings.items() if standing.end}
+    return [notice for notice in warnings if now < ends.get(notice.subject, now) == notice.due_at]
 
 
 def _without_replaced_cards(conn: Connection, found: Sequence[Notice]) -> list[Notice]:

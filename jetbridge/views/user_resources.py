@@ -36,7 +36,7 @@ class OwnedReservation(OwnedResource):
 class UserResources(TypedDict):
     id: str
     name: str
-    status: Literal["active", "invited", "removed"]
+    status: Literal["active", "invited", "expired", "lapsed", "removed"]
     project: str | None
     """Null for a removed user."""
     project_id: str | None

@@ -4,6 +4,8 @@ from typing import Literal
 
 from typing_extensions import TypedDict
 
+UserStatus = Literal["active", "invited", "expired", "lapsed"]
+
 
 class UserView(TypedDict):
     name: str
@@ -11,9 +13,15 @@ class UserView(TypedDict):
     roles: list[str]
     id: str
     project_id: str
-    status: Literal["active", "invited"]
-    """An invited user has no password yet."""
+    status: UserStatus
+    """An invited user cannot log in yet. A lapsed one has not used single sign-on for too long."""
     invitation_expires_at: str | None
+    has_password: bool
+    linked: bool
+    """Whether the user signs in through the provider."""
+    expires_at: str | None
+    access_ends_at: str | None
+    """The expiry or the lapse, whichever comes first. Null for the last admin with a password."""
 
 
 class UserList(TypedDict):

@@ -352,6 +352,30 @@ def account(line):
         expect(button(page, "Sign in")).to_be_visible()
 
 
+def single_sign_on(line, provider):
+    page = line.page
+    provider.register(f"{line.url}/ui/")
+    line.visit("users")
+    line.run("Add rule", {"Rule": "groups=cs101", "Last day": "2099-06-30"})
+    line.run("Edit: groups=cs101", {"Project": "cs101"})
+    line.run("Delete: groups=cs101")
+    line.visit("account")
+    line.open("Link account", {"Your password here": PASSWORD})
+    with line.pressing(page.locator("dialog [type=submit]")):
+        expect(page.locator("dialog")).to_contain_text("did not respond")
+    button(page, "Continue").click()
+    provider.log_in(page, "ada")
+    line.run("Create login key", {"Computer": "laptop"}, shows="jbk_")
+    line.run("Delete: laptop")
+    ours(line.cloud, "PATCH", "users/member", roles=["admin"])  # the last admin would never need to sign in again
+    page.reload()
+    with submit_form(line, "Sign in again"):
+        expect(page.get_by_text("did not respond")).to_be_visible()
+    button(page, "Sign out").click()
+    with line.pressing(page.get_by_role("button", name="Continue with")):
+        expect(page.get_by_text("did not respond")).to_be_visible()
+
+
 TOURS = (
     running_server,
     stopped_server,
@@ -363,4 +387,5 @@ TOURS = (
     administration,
     people,
     account,
+    single_sign_on,
 )

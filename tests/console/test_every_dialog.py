@@ -4,12 +4,14 @@ $JETBRIDGE_TOURS names the only tours to take, for work on one of them.
 """
 
 import os
+from contextlib import nullcontext
 
 import pytest
 
 from tests.console.bad_line import action_labels, bad_line, places_in_source
 from tests.console.conftest import USERS, cloud_with_users
-from tests.console.every_dialog import TOURS
+from tests.console.every_dialog import TOURS, single_sign_on
+from tests.console.providers import oidc_provider
 from tests.console.steps import sign_in
 from tests.system.support.cloud import fleet, gpu, host
 from tests.system.support.queues import gpus
@@ -29,13 +31,16 @@ def test_every_dialog_acts_once_on_a_bad_line(page, tmp_path_factory, subtests):
         folder = tmp_path_factory.mktemp(tour.__name__)
         with (
             subtests.test(tour.__name__),
-            cloud_with_users(folder, content, users, reservations_enabled=True) as cloud,
+            oidc_provider(folder) if tour is single_sign_on else nullcontext() as provider,
+            cloud_with_users(
+                folder, content, users, reservations_enabled=True, **(provider.options if provider else {})
+            ) as cloud,
             bad_line(page, cloud) as line,
         ):
             for count in (1, 2):
                 cloud.flavor(f"t4.x{count}", gpus(count), id=f"t4.x{count}")
             sign_in(page, line, "admin", "notices")
-            tour(line)
+            tour(line, *filter(None, [provider]))
             titles |= line.titles
     if chosen:
         pytest.skip("Only all tours together know every dialog")

@@ -39,9 +39,9 @@ GUEST_POLICY = {
 class ConsoleSite:
     """ASGI middleware. It also redirects a browser from / to the console."""
 
-    def __init__(self, app: ASGIApp, auth_strategy: str) -> None:
+    def __init__(self, app: ASGIApp, auth_strategy: str, issuer: str | None = None) -> None:
         self.app = app
-        self._auth_strategy = auth_strategy
+        self._config = {"auth_strategy": auth_strategy} | ({"sso_issuer": issuer} if issuer else {})
         self._files = StaticFiles(directory=Path(__file__).with_name("static"))
         self._terminal = StaticFiles(directory=termjs.BASE_DIR)
         self._manual = StaticFiles(directory=manual.FOLDER, check_dir=False)
@@ -61,7 +61,7 @@ class ConsoleSite:
 
     async def _file(self, name: str, scope: Scope) -> Response:
         if name == "config.json":
-            return JSONResponse({"auth_strategy": self._auth_strategy})
+            return JSONResponse(self._config)
         if f"{name.rstrip('/')}/" == MANUAL:  # the start page's links are relative
             return RedirectResponse(f"/ui/{MANUAL}index.md", 302)
         try:

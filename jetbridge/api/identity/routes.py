@@ -412,7 +412,7 @@ async def change_password(
 
     def change() -> None:
         directory = authenticator.require_directory()
-        authenticator.check_password(find(directory.accounts(), key).stored.name, old, client_of(request))
+        authenticator.check_real_password(find(directory.accounts(), key).stored.name, old, client_of(request))
         require_long_enough(new)
         directory.change_own_password(key, new)
 

@@ -18,6 +18,7 @@ from jetbridge.api.results import returns, returns_nothing
 from jetbridge.api.services import ApiServices
 from jetbridge.errors import Conflict
 from jetbridge.identity.directory import UserDirectory
+from jetbridge.identity.expiry import NEVER
 from jetbridge.identity.invitation import authority_pem, invitation_to
 from jetbridge.identity.users import require_long_enough
 from jetbridge.identity.views import invitation_view, user_view
@@ -39,12 +40,14 @@ class NewUser(NewInvitation):
     project: Name | None = None
     roles: list[Line] = Field(default=["member"])
     password: Text | None = None
+    expires_at: Line = NEVER
 
 
 class UserChanges(Body):
     project: Name | None = None
     roles: list[Line] | None = None
     password: Text | None = None
+    expires_at: Line | None = None
 
 
 class Redemption(Body):
@@ -81,7 +84,7 @@ def create(
     require_long_enough(body.password)
     if not body.project and (warning := joining_warning(body.name, _projects(directory))):
         raise Conflict(f"{warning}. Name this project or another one in the field project.")
-    account = directory.add(body.name, body.project or body.name, body.roles, body.password)
+    account = directory.add(body.name, body.project or body.name, body.roles, body.password, body.expires_at)
     logger.info("User %a added user %a with the roles %a", caller.user_name, body.name, body.roles)
     if body.password is None:
         view = invited(services, request, directory, account.entry.principal.user_id, body.hours)
@@ -119,9 +122,12 @@ def _new_project_warning(project: str, known: set[str]) -> str | None:
 
 @router.patch("/users/{key}", dependencies=[needs("identity:update_user")], **returns(UserResult))
 def update(key: Line, body: UserChanges, authenticator: AuthenticatorOf, caller: PrincipalOf) -> UserResult:
-    """Change a user's project, roles or password."""
+    """Change a user's project, roles, password or expiry.
+
+    ``expires_at`` is a time, a date, ``now`` or ``never``. The user then no longer follows the rule that admitted them.
+    """
     require_long_enough(body.password)
-    account = authenticator.require_directory().update(key, body.project, body.roles, body.password)
+    account = authenticator.require_directory().update(key, body.project, body.roles, body.password, body.expires_at)
     logger.info("User %a changed %s of user %a", caller.user_name, sorted(body.model_fields_set), account.stored.name)
     return {"user": user_view(account)}
 

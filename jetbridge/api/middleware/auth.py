@@ -64,7 +64,14 @@ _OPEN_GET = frozenset(
         "/jetbridge/v1/client/wheel",
     ]
 )
-_OPEN_POST = frozenset(["/identity/v3/auth/tokens", "/jetbridge/v1/invitations/redeem"])
+_OPEN_POST = frozenset(
+    [
+        "/identity/v3/auth/tokens",
+        "/jetbridge/v1/invitations/redeem",
+        "/jetbridge/v1/sign-on/start",
+        "/jetbridge/v1/sign-on/finish",
+    ]
+)
 TICKETED = ("/remote-console/",)
 """Path prefixes whose handlers check a ticket themselves."""
 _BACKUP_REQUESTS = re.compile(

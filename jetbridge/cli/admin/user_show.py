@@ -23,10 +23,12 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from jetbridge.views.user_resources import OwnedResource, OwnedServer, UserResources
+    from jetbridge.views.users import UserStatus
 
 UserName = Annotated[str, typer.Argument(metavar="NAME", help="The user's name or ID, also of a removed user.")]
 
 _COLUMNS = ("kind", "name", "project", "details", "id")
+_ENDED: tuple[UserStatus, ...] = ("expired", "lapsed")
 
 
 def show(name: UserName, as_json: Json = False, config_file: ConfigFile = None, state_dir: StateDir = None) -> None:
@@ -47,6 +49,8 @@ def show(name: UserName, as_json: Json = False, config_file: ConfigFile = None, 
         print_json(owned)
         return
     where = "was removed" if owned["project"] is None else f"is in project {owned['project']}"
+    if owned["status"] in _ENDED:
+        where += f", and has {owned['status']}"
     typer.echo(cell(f"{owned['name']} {where}"))
     keys = [("key pair", each, None, None, None) for each in owned["key_pairs"]]
     listed = _listed_states(state_dir) if owned["servers"] else {}

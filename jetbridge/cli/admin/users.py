@@ -10,7 +10,8 @@ from urllib.parse import urlsplit
 
 import typer
 
-from jetbridge.cli.admin import user_reassign, user_show
+from jetbridge.cli.admin import user_admit, user_reassign, user_show
+from jetbridge.cli.admin.user_admit import Expires
 from jetbridge.cli.shared.failures import USAGE, CliError
 from jetbridge.cli.shared.options import ConfigFile, Json, StateDir
 from jetbridge.cli.shared.output import cell, note, print_json, print_table, warn
@@ -22,7 +23,7 @@ from jetbridge.limits import INVITATION_HOURS
 from jetbridge.model.user import DEFAULT_INVITATION_HOURS, joining_warning
 
 if TYPE_CHECKING:
-    from jetbridge.views.users import InvitedUser
+    from jetbridge.views.users import InvitedUser, UserView
 
 user = typer.Typer(
     no_args_is_help=True,
@@ -54,6 +55,7 @@ def add(
     hours: Hours = None,
     as_json: Json = False,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask about what the user inherits or joins.")] = False,
+    expires: Expires = None,
 ) -> None:
     """Add a user. Without --invite, the password is prompted for, or read from standard input.
 
@@ -77,11 +79,13 @@ def add(
             _ask_about_joining(users.projects(), name, yes=yes)
         _ask_about_inheritance(users.inheritance, name, project, yes=yes)
         if invite:
-            invited = users.add_invited(name, project, roles, hours or DEFAULT_INVITATION_HOURS)
+            invited = users.add_invited(
+                name, project, roles, hours or DEFAULT_INVITATION_HOURS, user_admit.in_zone(expires)
+            )
             note(added)
             _print_invitation(invited, as_json)
             return
-        users.add(name, project, roles, read_password(f"Password for {name}", new=True))
+        users.add(name, project, roles, read_password(f"Password for {name}", new=True), user_admit.in_zone(expires))
         if as_json:
             print_json({"user": next(each for each in users.list() if each["name"] == name), "invitation": None})
         else:
@@ -154,23 +158,29 @@ def set_access(
     as_json: Json = False,
     config_file: ConfigFile = None,
     state_dir: StateDir = None,
+    expires: Expires = None,
 ) -> None:
-    """Change a user's project or roles. Servers and volumes stay in the old project until `user reassign`.
+    """Change a user's project, roles or expiry date. Servers and volumes stay in the old project until `user reassign`.
+
+    An expired user cannot log in, and their queued work is cancelled. Nothing is deleted, so a later date undoes it.
 
     [bold]Examples[/bold]
 
       jetbridge user set alice --role admin
+
+      jetbridge user set alice --expires 2031-06-30
     """
     from jetbridge.cli.admin.user_stores import open_users
 
-    if project is None and not role:
-        raise CliError("nothing to change: give --project or --role", USAGE)
+    if project is None and not role and expires is None:
+        raise CliError("nothing to change: give --project, --role or --expires", USAGE)
     with open_users(None, config_file, state_dir) as users:
-        changed = users.set_access(name, project, role or None)
+        changed = users.set_access(name, project, role or None, user_admit.in_zone(expires))
         if as_json:
             print_json(changed)
         else:
-            typer.echo(f"{name} is in project {changed['project']} as {', '.join(changed['roles'])}")
+            until = f", until {local_time(expiry)}" if (expiry := changed.get("expires_at")) else ""
+            typer.echo(f"{name} is in project {changed['project']} as {', '.join(changed['roles'])}{until}")
         user_show.report_left_behind(users.resources, name, state_dir)
 
 
@@ -256,6 +266,7 @@ def remove(
     user_show.note_secrets(name)
 
 
+user.command()(user_admit.admit)
 user.command()(user_show.show)
 user.command()(user_reassign.reassign)
 
@@ -283,4 +294,12 @@ def list_users(
         columns += ["status", "invitation_expires_at"]
         for row, each in zip(rows, found, strict=True):
             row.extend([each["status"], table_time(each["invitation_expires_at"])])
+    if any(each.get("linked") or each.get("access_ends_at") for each in found):
+        columns += ["login", "access_ends_at"]
+        for row, each in zip(rows, found, strict=True):
+            row.extend([_ways_in(each), table_time(each["access_ends_at"])])
     print_table(columns, rows, empty="no users")
+
+
+def _ways_in(account: UserView) -> list[str]:
+    return [way for way, works in (("password", account["has_password"]), ("sso", account["linked"])) if works]

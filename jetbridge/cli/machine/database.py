@@ -133,7 +133,7 @@ def upgrade(
             connection.write(users.end_short_lived_secrets)
             warn(
                 "users and hosts have the access that they had at the dump: repeat any later removal, revocation or change of a password"
-                ", and any deletion of an application credential"
+                ", and any deletion of an application credential or a login key, and any change of an expiry date or a rule"
             )
     finally:
         connection.close()

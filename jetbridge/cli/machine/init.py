@@ -17,6 +17,7 @@ import typer
 
 from jetbridge.cli.admin.flavor_sizes import described
 from jetbridge.cli.machine import bind as bind_command
+from jetbridge.cli.machine import init_sso
 from jetbridge.cli.machine.plans import show_difference, show_flavors
 from jetbridge.cli.machine.up import DEFAULT_PORT
 from jetbridge.cli.shared.failures import NOT_FOUND, USAGE, CliError
@@ -110,13 +111,16 @@ def init(
         ),
     ] = None,
     bind: bind_command.BindOption = None,
+    sso: init_sso.Issuer = None,
+    client_id: init_sso.ClientId = None,
+    sso_ca: init_sso.Authority = None,
 ) -> None:
     """Set up this machine: configuration, admin user, clouds.yaml, systemd units, flavors and network.
 
     It offers the GPUs to guests, and never a disk, a NIC or a BMC display.
     It shows its plan first, names missing programs, keeps every file that exists, and starts nothing.
     If AppArmor would stop guests with huge pages, it adds one rule.
-    Only --listen and --bind change other existing files. They keep a copy of each, and --listen restarts a running service.
+    Only --listen, --sso and --bind change other existing files. They keep a copy of each, and the first two restart a running service.
     --yes alone changes nothing about how the machine boots.
 
     [bold]Examples[/bold]
@@ -127,6 +131,8 @@ def init(
 
       sudo jetbridge init --listen gpu.example.org
 
+      sudo jetbridge init --sso https://login.example.org --client-id jetbridge
+
       sudo jetbridge init --state-dir /srv/jetbridge
 
       sudo jetbridge init --controller-only
@@ -135,11 +141,12 @@ def init(
     """
     from jetbridge.install.remote_access import Request
 
-    if listen is None and (name or cert):
-        raise CliError("--name and --cert need --listen ADDRESS", USAGE)
-    if cert is None and (key or ca):
-        raise CliError("--key and --ca need --cert FILE", USAGE)
+    _check_certificate_options(listen, name, cert, key, ca)
     root = root.resolve()
+    if (sso, client_id, sso_ca) != (None, None, None):
+        init_sso.refuse_others(port, state_dir, listen, controller_only, subnet, bind)
+        init_sso.connect(root, sso, client_id, sso_ca, yes=yes, dry_run=dry_run)
+        return
     request = None
     if listen is not None:
         request = Request(listen, name or (), port, cert, key, ca)
@@ -167,6 +174,15 @@ def init(
     except OSError as error:
         raise CliError(f"set-up failed: {error}. Correct this, or use sudo, and repeat the command") from None
     _print_next_steps(setup, port)
+
+
+def _check_certificate_options(
+    listen: str | None, names: list[str] | None, cert: Path | None, key: Path | None, ca: Path | None
+) -> None:
+    if listen is None and (names or cert):
+        raise CliError("--name and --cert need --listen ADDRESS", USAGE)
+    if cert is None and (key or ca):
+        raise CliError("--key and --ca need --cert FILE", USAGE)
 
 
 def _check_plan(setup: _Setup, dry_run: bool) -> None:

@@ -14,16 +14,18 @@ from jetbridge.client.clouds import DEFAULT_CLOUD, read_cloud
 from jetbridge.client.locations import state_dir_to_query
 from jetbridge.client.session import DEFAULT_URL
 from jetbridge.config.settings import Settings
+from jetbridge.db.clock import utcnow
 from jetbridge.db.engine import Database
 from jetbridge.db.migrations.head import is_at_head
 from jetbridge.errors import InvalidConfiguration
-from jetbridge.identity import editing, overrides
+from jetbridge.identity import admission_rules, editing, expiry, overrides
 from jetbridge.identity.directory import UserDirectory, find
 from jetbridge.identity.invitation import invitation_to
 from jetbridge.identity.users import PasswordEntry, read_password_file, require_long_enough
 from jetbridge.identity.views import invitation_view, user_view
 from jetbridge.install.layout import CLOUDS, CONFIG, installed_state
 from jetbridge.service.operator_files import recorded, settings_in
+from jetbridge.views.sign_on import AdmissionRuleView
 from jetbridge.views.user_resources import UserResources
 from jetbridge.views.users import InvitedUser, UserView
 
@@ -64,8 +66,11 @@ class LocalUsers:
     def inheritance(self, name: str, project: str) -> str | None:
         return self._database_users.inheritance(name, project) if self._database_users else None
 
-    def add(self, name: str, project: str, roles: Sequence[str], password: str) -> None:
+    def add(self, name: str, project: str, roles: Sequence[str], password: str, expires: str | None = None) -> None:
         require_long_enough(password)
+        if expires is not None and expiry.parse_expiry(expires, utcnow()):  # the password file has no place for a date
+            self._directory().add(name, project, roles, password, expires)
+            return
         if self._database_users and (name in self._file_entries() or name in self._database_users.accounts()):
             # This raises, unless the user was removed through the API.
             self._database_users.add(name, project, roles, password)
@@ -73,9 +78,12 @@ class LocalUsers:
         editing.add_user(self.path, name, password, project, roles)
         if self._database_users:
             self._database_users.forget(name)
+            self._database_users.update(name, expires=expiry.NEVER)  # an earlier namesake may have had a date
 
-    def add_invited(self, name: str, project: str, roles: Sequence[str], hours: int) -> InvitedUser:
-        account = self._directory().add(name, project, roles, None)
+    def add_invited(
+        self, name: str, project: str, roles: Sequence[str], hours: int, expires: str | None = None
+    ) -> InvitedUser:
+        account = self._directory().add(name, project, roles, None, expiry.NEVER if expires is None else expires)
         return self.invite(account.entry.principal.user_id, hours)
 
     def invite(self, name: str, hours: int) -> InvitedUser:
@@ -83,8 +91,23 @@ class LocalUsers:
         invitation = invitation_to(self._url, secret, self._settings.api_ssl_ca_file)
         return {"user": user_view(account), "invitation": invitation_view(account, invitation)}
 
-    def set_access(self, name: str, project: str | None, roles: Sequence[str] | None) -> UserView:
-        return user_view(self._directory().update(name, project, roles))
+    def set_access(
+        self, name: str, project: str | None, roles: Sequence[str] | None, expires: str | None = None
+    ) -> UserView:
+        return user_view(self._directory().update(name, project, roles, expires=expires))
+
+    def rules(self) -> Sequence[AdmissionRuleView]:
+        accounts = self._directory().accounts()
+        assert self._database is not None
+        with self._database.read() as conn:
+            return admission_rules.listing(conn, accounts)
+
+    def admit(self, rule: str, project: str | None = None, expires: str | None = None) -> AdmissionRuleView:
+        admission_rules.require_provider(self._settings)
+        return self._directory().edit(lambda edit: admission_rules.admit(edit, rule, project, expires))
+
+    def withdraw(self, rule: str) -> None:
+        self._directory().edit(lambda edit: admission_rules.withdraw(edit, rule))
 
     def set_password(self, name: str, password: str) -> None:
         require_long_enough(password)

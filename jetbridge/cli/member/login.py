@@ -45,10 +45,11 @@ def login(
         str | None, typer.Option("--cloud", help="Name of the entry in clouds.yaml.", show_default=DEFAULT_CLOUD)
     ] = None,
     user: Annotated[
-        str | None, typer.Option("--user", help="Log in as this user, who already has a password.", show_default=False)
+        str | None,
+        typer.Option("--user", help="Log in as this user, who has a password or a login key.", show_default=False),
     ] = None,
     password_stdin: Annotated[
-        bool, typer.Option("--password-stdin", help="Read the password from standard input.")
+        bool, typer.Option("--password-stdin", help="Read the password or the login key from standard input.")
     ] = False,
     as_json: Json = False,
     fingerprint: Annotated[
@@ -63,6 +64,7 @@ def login(
     It adds the service to ~/.config/openstack/clouds.yaml, where the other commands find it.
     The entry trusts only that installation's certificate authority, and also works with `openstack`.
     Choose a password at the prompt; the web console needs it too. Without a terminal, one is generated.
+    With single sign-on, the web console's Account page gives you this command, and a login key to paste as the password.
 
     [bold]Examples[/bold]
 
@@ -226,7 +228,8 @@ def _log_in(
     auth = _mapping(stored_entry.get("auth"))
     if not (name := user or auth.get("username")):
         raise CliError(
-            "the first login on a computer needs your invitation's whole URL. If it is already used, add --user NAME",
+            "the first login on a computer needs your invitation's whole URL. If it is already used, add --user NAME."
+            " With single sign-on, copy the command from the web console's Account page",
             USAGE,
         )
 
@@ -240,7 +243,7 @@ def _log_in(
             return attempt(str(auth["password"]))
     client.identity.authority()  # report a wrong address or certificate before asking for the password
     try:
-        return attempt(read_password(f"Password for {name}", new=False))
+        return attempt(read_password(f"Password or login key for {name}", new=False))
     except CliError as error:
         if error.service_code == "Unauthorized":
             raise CliError(

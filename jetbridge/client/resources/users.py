@@ -10,10 +10,12 @@ from jetbridge.client.session import segment
 
 if TYPE_CHECKING:
     from jetbridge.views.reassignment import Reassigned, ReassignmentPlan
+    from jetbridge.views.sign_on import AdmissionRuleList, AdmissionRuleResult, AdmissionRuleView
     from jetbridge.views.user_resources import FormerUsers, UserResources
     from jetbridge.views.users import InheritanceView, InvitedUser, UserList, UserResult, UserView
 
 _USERS = f"{V1}/users"
+_RULES = f"{V1}/sign-on/rules"
 
 
 class Users(Resource):
@@ -26,20 +28,27 @@ class Users(Resource):
         result: InheritanceView = self._session.get(f"{V1}/inheritance", user=name, project=project)
         return result["warning"]
 
-    def add(self, name: str, project: str, roles: Sequence[str], password: str) -> None:
-        self._session.post(_USERS, {"name": name, "project": project, "roles": roles, "password": password})
+    def add(self, name: str, project: str, roles: Sequence[str], password: str, expires: str | None = None) -> None:
+        body = {"name": name, "project": project, "roles": roles, "password": password}
+        self._session.post(_USERS, body | _expiry(expires))
 
-    def add_invited(self, name: str, project: str, roles: Sequence[str], hours: int) -> InvitedUser:
+    def add_invited(
+        self, name: str, project: str, roles: Sequence[str], hours: int, expires: str | None = None
+    ) -> InvitedUser:
         body = {"name": name, "project": project, "roles": roles, "hours": hours}
-        result: InvitedUser = self._session.post(_USERS, body)
+        result: InvitedUser = self._session.post(_USERS, body | _expiry(expires))
         return result
 
     def invite(self, name: str, hours: int) -> InvitedUser:
         result: InvitedUser = self._session.post(f"{_path(name)}/invitation", {"hours": hours})
         return result
 
-    def set_access(self, name: str, project: str | None, roles: Sequence[str] | None) -> UserView:
-        result: UserResult = self._session.send("PATCH", _path(name), {}, {"project": project, "roles": roles})
+    def set_access(
+        self, name: str, project: str | None, roles: Sequence[str] | None, expires: str | None = None
+    ) -> UserView:
+        """``expires`` is a time, a date, "now" or "never"."""
+        body = {"project": project, "roles": roles} | _expiry(expires)
+        result: UserResult = self._session.send("PATCH", _path(name), {}, body)
         return result["user"]
 
     def set_password(self, name: str, password: str) -> None:
@@ -67,6 +76,25 @@ class Users(Resource):
         """Return the removed users who still own a server, a volume or a reservation."""
         result: FormerUsers = self._session.get(f"{V1}/former-users")
         return result["users"]
+
+    def rules(self) -> Sequence[AdmissionRuleView]:
+        """Return the rules that admit people through single sign-on."""
+        result: AdmissionRuleList = self._session.get(_RULES)
+        return result["rules"]
+
+    def admit(self, rule: str, project: str | None = None, expires: str | None = None) -> AdmissionRuleView:
+        """Add a rule such as ``groups=cs101``, or change it."""
+        result: AdmissionRuleResult = self._session.post(
+            _RULES, {"rule": rule, "project": project, "expires_at": expires}
+        )
+        return result["rule"]
+
+    def withdraw(self, rule: str) -> None:
+        self._session.send("DELETE", _RULES, {"rule": rule})
+
+
+def _expiry(expires: str | None) -> dict[str, str]:
+    return {} if expires is None else {"expires_at": expires}
 
 
 def _path(name: str) -> str:

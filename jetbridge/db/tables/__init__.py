@@ -7,6 +7,7 @@ that are not deleted. JSON columns hold canonical JSON (sorted keys, no spaces).
 # ruff: noqa: F403
 
 from jetbridge.db.tables.access import *
+from jetbridge.db.tables.admittance import *
 from jetbridge.db.tables.backups import *
 from jetbridge.db.tables.base import metadata as metadata
 from jetbridge.db.tables.block_devices import *

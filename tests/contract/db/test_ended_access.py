@@ -1,6 +1,11 @@
 """The record of ended access, on each database."""
 
+import pytest
+
 from jetbridge.db import users as rows
+from jetbridge.errors import Forbidden
+from jetbridge.identity import admission_rules, login_keys, sign_on
+from jetbridge.identity.claims import Person
 from jetbridge.identity.directory import UserDirectory
 from jetbridge.identity.overrides import NO_PASSWORD
 from jetbridge.identity.users import parse_user
@@ -18,3 +23,18 @@ def test_each_ended_password_names_the_current_one_until_its_user_is_removed(dat
     assert replacements() == [account.entry.bcrypt_hash.decode()] * 2
     directory.remove("a")
     assert (replacements(), list(directory.entries())) == ([None] * 3, ["b"])
+
+
+def test_a_link_its_date_and_its_key_are_stored_and_end_with_the_user(database):
+    lines = {"a": parse_user(f"a:{NO_PASSWORD[:-1]}a:lab:admin")}
+    directory, person = UserDirectory(lambda: lines, database), Person("issuer", "Ada ", {"groups": ["cs101"]})
+    directory.edit(lambda edit: admission_rules.admit(edit, "groups=cs101", None, "2099-06-30"))
+    user = directory.edit(lambda edit: sign_on.sign_in(edit, person)).entry.principal
+    directory.edit(lambda edit: login_keys.create(edit, user, "laptop"))
+    account = directory.accounts()[user.user_name]
+    assert (account.is_linked, account.standing.expires_at.year, len(directory.login_keys())) == (True, 2099, 1)
+    assert directory.update(user.user_name, expires="now").standing.ended_at is not None
+    directory.remove(user.user_name)
+    assert directory.login_keys() == []
+    with pytest.raises(Forbidden, match="was removed"):
+        directory.edit(lambda edit: sign_on.sign_in(edit, person))

@@ -14,12 +14,13 @@ ADDRESS = "127.0.0.2"
 
 
 @contextmanager
-def installed(root, hosts):
+def installed(root, hosts, before_start=lambda: None):
     """Run the command of the installation's unit. Yield its ``Cloud``, which has a URL but no logged-in client."""
     with socket.create_server((ADDRESS, 0)) as probe:
         port = probe.getsockname()[1]
     assert run(["init", "--root", str(root), "--yes", "--port", str(port)]) == 0
     assert run(["init", "--root", str(root), "--yes", "--listen", ADDRESS]) == 0
+    before_start()
     unit = (root / "etc/systemd/system/jetbridge.service").read_text()
     words = shlex.split(next(line for line in unit.splitlines() if line.startswith("ExecStart=")))[1:]
     words = [f"{root}{word}" if word.startswith("/") else word for word in words]

@@ -5,9 +5,11 @@ import { icon } from "./components/icons.js";
 import { failure } from "./components/live.js";
 import { bellAndBanner } from "./components/notices.js";
 import { sections } from "./components/sections.js";
+import { finishSignOn, isReturning } from "./components/sign-on.js";
 import { signOutOrExplain } from "./components/sign-out.js";
 import { button, empty, heading, link, toasts } from "./components/ui.js";
 import { CONSOLE, get, keepOnlyToken, session } from "./lib/api.js";
+import { config } from "./lib/config.js";
 import { fill, h } from "./lib/dom.js";
 import { current, href } from "./lib/route.js";
 
@@ -43,7 +45,6 @@ const THEME = "jetbridge.theme";
 
 const main = h("main", { tabindex: -1 });
 const navigation = h("nav", { "aria-label": "Main" });
-const config = /** @type {Promise<{auth_strategy: string}>} */ (get("/ui/config.json"));
 let visit = new AbortController();
 let signedIn = new AbortController();
 let shownPath = "";
@@ -161,14 +162,20 @@ async function showSignIn() {
   }
   const { invitationPage, signInPage } = await import("./pages/sign-in.js");
   const secret = invitation();
-  fill(document.body, secret ? invitationPage(secret, start) : signInPage((await config).auth_strategy, start), toasts);
-  document.querySelector("input")?.focus();
+  const settings = await config;
+  fill(document.body, secret ? invitationPage(secret, settings, start) : signInPage(settings, start), toasts);
+  if (!settings.sso_issuer) document.querySelector("input")?.focus();
+}
+
+async function begin() {
+  if (isReturning()) await finishSignOn();
+  return invitation() ? showSignIn() : start();
 }
 
 document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? "";
 addEventListener("hashchange", () => (signingIn || invitation() ? showSignIn() : showPage()));
 addEventListener("signed-out", () => signingIn || showSignIn());
-(invitation() ? showSignIn() : start()).catch((error) => {
+begin().catch((error) => {
   if (!signingIn)
     fill(
       document.body,

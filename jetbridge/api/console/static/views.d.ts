@@ -2,6 +2,9 @@
 
 type Results = {
   "GET /jetbridge/v1": VersionView;
+  "GET /jetbridge/v1/account": UserResult;
+  "GET /jetbridge/v1/account/login-keys": LoginKeyList;
+  "POST /jetbridge/v1/account/login-keys": NewLoginKey;
   "POST /jetbridge/v1/adoption-plan": AdoptionPlan;
   "GET /jetbridge/v1/audit": AuditReport;
   "GET /jetbridge/v1/authority": AuthorityView;
@@ -143,6 +146,10 @@ type Results = {
   "GET /jetbridge/v1/servers/{}/xml": ServerXml;
   "GET /jetbridge/v1/servers/{}/allowed-actions": AllowedActions;
   "GET /jetbridge/v1/shares": ShareList;
+  "POST /jetbridge/v1/sign-on/finish": SignedOn;
+  "GET /jetbridge/v1/sign-on/rules": AdmissionRuleList;
+  "POST /jetbridge/v1/sign-on/rules": AdmissionRuleResult;
+  "POST /jetbridge/v1/sign-on/start": SignOnStart;
   "GET /jetbridge/v1/status": StatusView;
   "GET /jetbridge/v1/usage": UsageReport;
   "GET /jetbridge/v1/users": UserList;
@@ -166,6 +173,21 @@ type AddedUser = {
 type AddressRange = {
   first: string;
   last: string;
+};
+
+type AdmissionRuleList = {
+  rules: AdmissionRuleView[];
+};
+
+type AdmissionRuleResult = {
+  rule: AdmissionRuleView;
+};
+
+type AdmissionRuleView = {
+  rule: string;
+  project: string | null;
+  expires_at: string | null;
+  users: string[];
 };
 
 type AdoptionChange = {
@@ -1509,6 +1531,16 @@ type LoadPoint = {
   seconds: number;
 };
 
+type LoginKeyList = {
+  login_keys: LoginKeyView[];
+};
+
+type LoginKeyView = {
+  id: string;
+  name: string;
+  created_at: string;
+};
+
 type LoginOfferView = {
   state: "offered" | "applied" | "not_taken";
   delivered: boolean;
@@ -1585,6 +1617,11 @@ type NetworkView = {
   destinations: DestinationView[];
   outdated_hosts: string[];
   is_admin: boolean;
+};
+
+type NewLoginKey = {
+  login_key: LoginKeyView;
+  secret: string;
 };
 
 type NoticeList = {
@@ -2334,6 +2371,18 @@ type ShareView = {
   mount_advice?: string;
 };
 
+type SignOnStart = {
+  url: string;
+  redirect_uri: string;
+  verifier: string;
+  password_proof: string | null;
+};
+
+type SignedOn = {
+  user: UserView;
+  token: string;
+};
+
 type SkippedDisk = {
   disk: string;
   host: string | null;
@@ -2620,7 +2669,7 @@ type UserList = {
 type UserResources = {
   id: string;
   name: string;
-  status: "active" | "invited" | "removed";
+  status: "active" | "invited" | "expired" | "lapsed" | "removed";
   project: string | null;
   project_id: string | null;
   servers: OwnedServer[];
@@ -2641,8 +2690,12 @@ type UserView = {
   roles: string[];
   id: string;
   project_id: string;
-  status: "active" | "invited";
+  status: "active" | "invited" | "expired" | "lapsed";
   invitation_expires_at: string | null;
+  has_password: boolean;
+  linked: boolean;
+  expires_at: string | null;
+  access_ends_at: string | null;
 };
 
 type VerdictView = {

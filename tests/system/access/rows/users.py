@@ -26,6 +26,16 @@ ROWS = [
     Row(f"DELETE {J}/users/<invitee>", ADMIN),
     Row(f"POST {J}/users/<invitee>/invitation", ADMIN),
     Row(f"POST {J}/invitations/redeem", PUBLIC, {"secret": "<secret>", "password": "long enough"}),
+    # This cloud has no provider. tests/console/test_sign_on.py has one.
+    Row(f"POST {J}/sign-on/start", PUBLIC, {}, ok=409),
+    Row(f"POST {J}/sign-on/finish", PUBLIC, {"code": "c", "state": "s", "verifier": "v" * 43}, ok=409),
+    Row(f"GET {J}/sign-on/rules", ADMIN),
+    Row(f"POST {J}/sign-on/rules", ADMIN, {"rule": "groups=cs101"}, ok=409),
+    Row(f"DELETE {J}/sign-on/rules?rule=groups=cs101", ADMIN, ok=404),
+    Row(f"GET {J}/account", ANY_USER),
+    Row(f"GET {J}/account/login-keys", ANY_USER),
+    Row(f"POST {J}/account/login-keys", ANY_USER, {"name": "laptop"}, ok=409),
+    Row(f"DELETE {J}/account/login-keys/unknown", ANY_USER, ok=404),
     Row(f"GET {J}/default-key-pair", ANY_USER),
     Row(f"GET {J}/authority", PUBLIC),
     # The new password is refused, because a change would end the owner's tokens in other tests.

@@ -18,7 +18,10 @@ export const emailCard = (signal) =>
 function render({ email }) {
   const { available, address, unconfirmed } = email;
   if (!available)
-    return [empty("This service sends no mail", "An administrator can set it up."), address && removeButton(address)];
+    return [
+      empty("This service sends no mail", "An administrator can set it up."),
+      address && h("div", "row", h("strong", "", address), removeButton(address)),
+    ];
   if (!address && !unconfirmed)
     return [
       h("p", "", "Get a mail when your turn comes, and before your server stops."),

@@ -13,6 +13,7 @@ const NOTICES = `${OURS}/notices`;
 /** These come first, in this order. Among the rest, the newest does. */
 const URGENT = [
   "stop_warning",
+  "access_ending",
   "crashed",
   "device_lost",
   "gpu_error",

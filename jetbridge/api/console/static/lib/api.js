@@ -199,6 +199,20 @@ export async function signIn({ user, password, project, domain, project_domain }
   sessionStorage.setItem(TOKEN, reply.headers?.get("X-Subject-Token") ?? "");
 }
 
+/**
+ * Sends one half of a sign-in through the provider. A refusal does not end the session, which only a link needs.
+ * @template {"start" | "finish"} Half
+ * @param {Half} half @param {Record<string, unknown>} body @param {boolean} isLink
+ * @returns {Promise<ResultOf<"POST", `/jetbridge/v1/sign-on/${Half}`>>}
+ */
+export async function signOn(half, body, isLink) {
+  const result = contentOf(
+    await exchange("POST", `${OURS}/sign-on/${half}`, body, isLink ? authorization() : {}, READ_MS),
+  );
+  if (result.token) sessionStorage.setItem(TOKEN, result.token);
+  return result;
+}
+
 /** Sets an invited user's password. @param {string | undefined} secret @param {string} password @returns {Promise<UserResult>} */
 export async function redeem(secret, password) {
   const reply = await exchange("POST", `${OURS}/invitations/redeem`, { secret, password }, {}, READ_MS);

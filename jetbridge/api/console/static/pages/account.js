@@ -1,4 +1,4 @@
-// The user's SSH keys, password, e-mail address and application credentials, and how to install the client.
+// The user's SSH keys, password, single sign-on, e-mail address and application credentials, and how to install the client.
 
 import { clientSteps, loadClient } from "../components/client.js";
 import { credentialsCard } from "../components/credentials.js";
@@ -6,31 +6,47 @@ import { emailCard } from "../components/email.js";
 import { changeButton, field, form } from "../components/forms.js";
 import { addKey, KEYS, loadKeys } from "../components/keys.js";
 import { live, refreshAll } from "../components/live.js";
+import { linkCard, loginKeysCard } from "../components/login-keys.js";
 import { newPassword } from "../components/passwords.js";
 import { unlessChanged } from "../components/rechecks.js";
 import { actions, button, card, empty, heading, hint, mono, table, toast } from "../components/ui.js";
-import { can, changePassword, get, send, session, url } from "../lib/api.js";
+import { can, changePassword, get, OURS, send, session, url } from "../lib/api.js";
+import { config } from "../lib/config.js";
 import { h } from "../lib/dom.js";
 
 /** @param {Visit} visit */
 export default function accountPage({ signal }) {
   const add = can("os_compute_api:os-keypairs:create") && button("Add SSH key", () => addKey(refreshAll), "primary");
+  const account = session.embedded.users ? loadAccount() : undefined;
+  /** Draws a part once, so that nothing typed is lost. @param {(present: Awaited<ReturnType<typeof loadAccount>>) => Child} render */
+  const part = (render) =>
+    account &&
+    live(
+      signal,
+      () => account,
+      render,
+      () => 0,
+    );
   return [
     heading("Account", { text: `${session.user} in project ${session.project}.` }),
+    part(({ user, issuer }) => linkCard(user, issuer)),
     h(
       "div",
       "columns wide-left",
       card("SSH keys", live(signal, loadKeys, keyTable), add),
-      session.embedded.users && card("Password", passwordForm()),
+      part(({ user }) => (user.has_password ? card("Password", passwordForm()) : loginKeysCard(signal))),
     ),
     emailCard(signal),
     card(
       "Install the jetbridge command",
       live(signal, loadClient, clientSteps, () => 0),
     ),
+    part(({ user }) => user.linked && user.has_password && loginKeysCard(signal)),
     session.embedded.users && credentialsCard(signal),
   ];
 }
+
+const loadAccount = async () => ({ user: (await get(`${OURS}/account`)).user, issuer: (await config).sso_issuer });
 
 /** @param {Awaited<ReturnType<typeof loadKeys>>} keys */
 function keyTable(keys) {

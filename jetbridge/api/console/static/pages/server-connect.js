@@ -43,7 +43,7 @@ export function connectCard(server, signal, extras) {
   const addresses = Object.values(server.addresses).flat();
   const floating = addresses.find((each) => each["OS-EXT-IPS:type"] === "floating");
   const login = extras?.login_name;
-  /** @returns {Promise<[ClientDownload, string, Awaited<ReturnType<typeof ownKey>>, boolean]>} */
+  /** @returns {Promise<[Awaited<ReturnType<typeof loadClient>>, string, Awaited<ReturnType<typeof ownKey>>, boolean]>} */
   const load = () => Promise.all([loadClient(), safeName(server), ownKey(server), !floating || isSshOpen(server)]);
   /** @param {Awaited<ReturnType<typeof load>>} data */
   function render([client, name, key, isOpen]) {

@@ -9,12 +9,21 @@ import { h } from "../lib/dom.js";
 import { time } from "../lib/format.js";
 import { href } from "../lib/route.js";
 import { gpuBadge, leavesSomething, loadResources, resourceCards, secretsNotice, summary } from "./user-resources.js";
+import { expiryField, rulesCard } from "./user-rules.js";
 
 const USERS = `${OURS}/users`;
 const ROLES = {
   member: "Member: runs the project's servers",
   reader: "Reader: only views them",
   admin: "Admin: manages everything",
+};
+
+/** @type {Record<UserView["status"], [string, Tone]>} */
+const STATUSES = {
+  active: ["Active", "good"],
+  invited: ["Invited", "info"],
+  expired: ["Expired", "quiet"],
+  lapsed: ["Lapsed", "quiet"],
 };
 
 /** Leaves out the roles that another one implies. @param {UserView} user */
@@ -45,6 +54,7 @@ export default function usersPage({ query, signal }) {
       actions: button("Invite user", () => invite(), "primary"),
     }),
     live(signal, () => get(`${OURS}/former-users`), formerUsers),
+    rulesCard(signal),
     card(
       "All projects",
       live(signal, () => get(USERS), render),
@@ -57,7 +67,10 @@ function userPage(owned) {
   return [
     heading(owned.name, {
       trail: [link("Users", ["users"])],
-      badges: owned.status === "removed" && badge("Removed", "quiet"),
+      badges:
+        owned.status === "removed"
+          ? badge("Removed", "quiet")
+          : owned.status !== "active" && badge(...STATUSES[owned.status]),
       text: owned.project && `In project ${owned.project}.`,
     }),
     resourceCards(owned),
@@ -102,7 +115,11 @@ function row(user) {
     link(user.project, ["quotas"], { project: user.project_id }),
     h("span", "row tight", ownRoles(user).map(tag)),
     [
-      user.status === "invited" ? badge("Invited", "info") : badge("Active", "good"),
+      h("span", "row tight", badge(...STATUSES[user.status]), user.linked && tag("single sign-on")),
+      user.expires_at && hint("Expiry: ", time(user.expires_at)),
+      user.access_ends_at &&
+        user.access_ends_at !== user.expires_at &&
+        hint("Without a sign-in, until ", time(user.access_ends_at)),
       user.invitation_expires_at && hint("Invitation valid until ", time(user.invitation_expires_at)),
     ],
     actions(
@@ -135,7 +152,10 @@ async function reload({ id, name }) {
 }
 
 /** @param {UserView} user */
-const membership = (user) => membershipFields(user.project, ownRoles(user).join(), true);
+const membership = (user) => [
+  membershipFields(user.project, ownRoles(user).join(), true),
+  expiryField(user.expires_at),
+];
 
 /** @param {string} project @param {string} roles @param {boolean} exists whether the user does */
 const membershipFields = (project, roles, exists) => [
@@ -149,9 +169,13 @@ const membershipFields = (project, roles, exists) => [
 ];
 
 /** @param {Record<string, string>} changed @param {UserView} user */
-async function changeMembership({ project, roles }, user) {
+async function changeMembership({ project, roles, expires }, user) {
   async function save() {
-    await send("PATCH", url(USERS, user.id), { project, roles: roles?.split(",") });
+    await send("PATCH", url(USERS, user.id), {
+      project,
+      roles: roles?.split(","),
+      expires_at: expires === "" ? "never" : expires,
+    });
     await showLeftBehind(user);
   }
   const warning = project && (await get(`${OURS}/inheritance`, { user: user.name, project })).new_project;
@@ -159,11 +183,16 @@ async function changeMembership({ project, roles }, user) {
   dialog(`Move ${user.name} anyway?`, notice("warn", warning), "Move anyway", () => save().then(refreshAll));
 }
 
-function invite({ name = "", project = "", roles = "member" } = {}) {
+function invite({ name = "", project = "", roles = "member", expires = "" } = {}) {
   const input = h("input", { name: "name", value: name, required: true, autocomplete: "off", autocapitalize: "none" });
-  const fields = [field("User name", input), membershipFields(project, roles, false)];
+  const fields = [field("User name", input), membershipFields(project, roles, false), expiryField(expires)];
   dialog("Invite a user", fields, "Create invitation", async (values, closed) => {
-    const body = { name: values.name, project: values.project || values.name, roles: [values.roles] };
+    const body = {
+      name: values.name,
+      project: values.project || values.name,
+      roles: [values.roles],
+      expires_at: values.expires || "never",
+    };
     const query = { user: values.name, project: values.project };
     const { warning, joining, new_project } = await get(`${OURS}/inheritance`, query);
     closed.throwIfAborted();
@@ -182,7 +211,7 @@ function invite({ name = "", project = "", roles = "member" } = {}) {
   });
 }
 
-/** @param {{name: string, project: string, roles: string[]}} body */
+/** @param {{name: string, project: string, roles: string[], expires_at: string}} body */
 async function add(body) {
   const { user, invitation } = await send("POST", USERS, body);
   if (invitation) showInvitation({ user, invitation });

@@ -1,0 +1,72 @@
+// Signs in through the provider. This tab keeps the verifier meanwhile, so a response that it did not ask for is useless.
+
+import { signOn } from "../lib/api.js";
+import { fill } from "../lib/dom.js";
+import { href } from "../lib/route.js";
+import { form } from "./forms.js";
+import { messageOf } from "./live.js";
+import { notice, toast } from "./ui.js";
+
+const PENDING = "jetbridge.sign-on";
+/** Why the last sign-in has failed. */
+let failure = "";
+
+/** @param {string} issuer */
+export const providerName = (issuer) => URL.parse(issuer)?.host || "single sign-on";
+
+/** Returns the last failure once. */
+export function signOnFailure() {
+  const shown = failure && notice("bad", "Single sign-on failed", failure);
+  failure = "";
+  return shown;
+}
+
+/** @param {string} issuer @param {string} [invitation] its secret */
+export function signOnForm(issuer, invitation) {
+  const element = form([], `Continue with ${providerName(issuer)}`, () => leaveForProvider({ invitation }), {
+    title: "Single sign-on",
+  });
+  const problem = element.querySelector("[role=alert]");
+  if (problem instanceof HTMLElement) fill(problem, signOnFailure());
+  return element;
+}
+
+/** With a `password`, the session's account is linked. @param {{invitation?: string, password?: string}} purpose */
+export async function leaveForProvider({ invitation, password }) {
+  const { url, redirect_uri, verifier, password_proof } = await signOn("start", { password }, password !== undefined);
+  if (new URL(redirect_uri).origin !== location.origin) throw new Error(`Single sign-on works only at ${redirect_uri}`);
+  sessionStorage.setItem(PENDING, JSON.stringify({ verifier, password_proof, invitation, page: location.hash }));
+  location.assign(url);
+}
+
+export function isReturning() {
+  const query = new URLSearchParams(location.search);
+  return query.has("code") || query.has("error");
+}
+
+/** Takes the provider's response out of the URL, and goes back to the page on which the sign-in began. */
+export async function finishSignOn() {
+  const response = new URLSearchParams(location.search);
+  const { page = "", ...pending } = JSON.parse(sessionStorage.getItem(PENDING) ?? "{}");
+  sessionStorage.removeItem(PENDING);
+  history.replaceState(null, "", `/ui/${page}`);
+  try {
+    if (!pending.verifier) throw new Error("This tab has not begun that sign-in. Try again.");
+    if (response.has("error")) throw new Error(providerError(response));
+    const body = { ...pending, code: response.get("code"), state: response.get("state") ?? "" };
+    const { user } = await signOn("finish", body, Boolean(pending.password_proof));
+    if (pending.invitation) {
+      history.replaceState(null, "", href([]));
+      toast(`Welcome. Your user name is ${user.name}.`);
+    }
+  } catch (error) {
+    failure = messageOf(error);
+  }
+}
+
+/** @param {URLSearchParams} response */
+function providerError(response) {
+  const cause = [response.get("error"), response.get("error_description")].filter(Boolean).join(": ").slice(0, 300);
+  const advice = response.get("error") === "access_denied" ? "" : " It may be misconfigured: tell an administrator.";
+  return `The provider has not signed you in (${cause}).${advice}`;
+}

@@ -1,0 +1,55 @@
+"""Tables for single sign-on and expiry dates. ``model/admittance.py`` explains the rows.
+
+`jetbridge restore` also creates the first three in backups of earlier schemas, before any migration runs on them.
+"""
+
+from sqlalchemy import Boolean, Column, Table
+
+from jetbridge.db.tables.base import metadata
+from jetbridge.db.types import long_text, moment, short_text
+
+user_links = Table(
+    "user_links",
+    metadata,
+    Column("id", short_text(64), primary_key=True),  # SHA-256 of the issuer and the subject
+    Column("issuer", long_text(), nullable=False),
+    Column("subject", long_text(), nullable=False),
+    Column("user_id", short_text(64), nullable=False, index=True),
+    Column("user_name", long_text(), nullable=False),
+    Column("blocked", Boolean, nullable=False),
+    Column("signed_in_at", moment(), nullable=False),
+    Column("changed_at", moment(), nullable=False),
+)
+
+user_terms = Table(
+    "user_terms",
+    metadata,
+    Column("user_id", short_text(64), primary_key=True),
+    Column("expires_at", moment()),
+    Column("rule_id", short_text(32)),
+    Column("ended_at", moment()),
+    Column("changed_at", moment(), nullable=False),
+)
+
+admission_rules = Table(
+    "admission_rules",
+    metadata,
+    Column("id", short_text(32), primary_key=True),
+    Column("claim", long_text(), nullable=False),
+    Column("value", long_text(), nullable=False),
+    Column("project", long_text()),
+    Column("expires_at", moment()),
+    Column("withdrawn", Boolean, nullable=False),
+    Column("changed_at", moment(), nullable=False),
+)
+
+login_keys = Table(
+    "login_keys",
+    metadata,
+    Column("id", short_text(32), primary_key=True),
+    Column("user_id", short_text(64), nullable=False, index=True),
+    Column("name", short_text(255), nullable=False),
+    Column("digest", short_text(64), nullable=False),
+    Column("password", short_text(64), nullable=False),
+    Column("created_at", moment(), nullable=False),
+)
