@@ -57,8 +57,8 @@ def save(conn: Connection, operation: Operation) -> Operation:
     if operation.state not in UNFINISHED and operation.fields.changes:  # a rebuild's user data and password
         details = operation.updated(storing(changes={})).details
     values = {name: getattr(operation, name) for name in _SAVED_FIELDS}
-    stored = {**details, _ERROR_FORM: form_of(details["error"])} if details.get("error") else details
-    values |= {"details": canonical(stored), "tried_hosts": canonical(list(operation.tried_hosts)), "heartbeat": now}
+    tried_hosts = canonical(list(operation.tried_hosts))
+    values |= {"details": _stored_details(details), "tried_hosts": tried_hosts, "heartbeat": now}
     if operation.id:
         conn.execute(_UPDATE, {"operation": operation.id, "updated_at": now, **values})
         return replace(operation, details=details, heartbeat=now)
@@ -66,6 +66,16 @@ def save(conn: Connection, operation: Operation) -> Operation:
     key = conn.execute(_INSERT, values).inserted_primary_key
     assert key is not None
     return replace(operation, id=key[0])
+
+
+def save_details(conn: Connection, operation: Operation) -> Operation:
+    """Store only the details of an unfinished operation. Its heartbeat stays, so that a dead host is still noticed."""
+    conn.execute(_UPDATE, {"operation": operation.id, "details": _stored_details(operation.details)})
+    return operation
+
+
+def _stored_details(details: Mapping[str, Any]) -> str:
+    return canonical({**details, _ERROR_FORM: form_of(details["error"])} if details.get("error") else details)
 
 
 def get(conn: Connection, operation_id: int) -> Operation:

@@ -74,7 +74,7 @@ def _has_failed(operation: Operation) -> bool:
 def extend(conn: Connection, operation: Operation, lease_id: str) -> Operation:
     """Add or renew a lease of an open visit. Raises ``Invalid`` if it has too many."""
     leases = limits.VISIT_LEASES.check(visit.extended(operation.fields.leases, lease_id, utcnow()))
-    return operations.save(conn, operation.updated(storing(leases=leases)))
+    return operations.save_details(conn, operation.updated(storing(leases=leases)))
 
 
 def leave(conn: Connection, operation: Operation, lease_id: str) -> Operation:
@@ -83,14 +83,14 @@ def leave(conn: Connection, operation: Operation, lease_id: str) -> Operation:
     leases.pop(lease_id, None)
     if not leases:
         return end(conn, operation, VisitEnd.DONE)
-    return operations.save(conn, operation.updated(storing(leases=leases)))
+    return operations.save_details(conn, operation.updated(storing(leases=leases)))
 
 
 def end(conn: Connection, operation: Operation, cause: VisitEnd) -> Operation:
     """End all leases, so that the visit shuts its guest down."""
     if not operation.fields.leases:
         return operation
-    return operations.save(conn, operation.updated(storing(leases={}, visit_end=cause.value)))
+    return operations.save_details(conn, operation.updated(storing(leases={}, visit_end=cause.value)))
 
 
 def end_of_server(conn: Connection, server_uuid: str, cause: VisitEnd) -> Operation | None:

@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 
 ATTEMPTS = 4
 LOGIN_SECONDS = 120.0
+NOTICE_SECONDS = 10.0
 _MAX_SHOWN = 20
 _STILL_BOOTING = ("booting up", "Connection closed")
 """What ssh prints while systemd admits only root, at the start of a boot."""
@@ -127,7 +128,8 @@ def _attempt(service: Service, access: Access, uuid: str, request: _Request, rep
             problem = program.finish() or "The connection has ended."
         if has_logged_in or not any(text in problem for text in _STILL_BOOTING):
             break
-    access.explain_loss()
+    if has_logged_in:  # a guest that powers off after its job is noticed a little later
+        watch.until(access.explain_loss, NOTICE_SECONDS)
     raise CliError(f"the fetch has failed. The same command fetches the rest. SSH says: {problem}")
 
 

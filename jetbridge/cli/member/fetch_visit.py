@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import closing, contextmanager, nullcontext, suppress
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -43,14 +43,15 @@ class Access:
     def running_guest(self) -> Iterator[None]:
         """Raises ``Interrupted``, or ``CliError`` with advice."""
         self._lease = self._begin()
-        if self._lease is None:
-            self._await_ssh()
-            yield
-            return
-        with self._renewing(self._lease):
-            self._await_boot(self._lease)
-            self._await_ssh()
-            yield
+        with self._renewing(self._lease) if self._lease else nullcontext():
+            if self._lease:
+                self._await_boot(self._lease)
+            try:
+                self._await_ssh()
+                yield
+            except CliError:
+                self.explain_loss()
+                raise
 
     def explain_loss(self) -> None:
         """Raise an error if the service knows why SSH has failed."""
@@ -116,7 +117,6 @@ class Access:
         if self._lease is None and server["readiness"]["state"] not in _MAY_BE_BOOTING:
             return
         if silence := watch.until_ssh_answers(self._client, self._uuid, watch.SSH_SECONDS):
-            self.explain_loss()
             raise CliError(f"the server's SSH does not answer: {cell(silence)}")
 
     def _require_open(self, visit: VisitView) -> None:
