@@ -10,6 +10,7 @@ from statistics import fmean
 from typing import NamedTuple
 
 from benchmarks.workload import Size
+from jetbridge.queueing.decisions import Plan
 from jetbridge.queueing.fair_share import decayed_hours
 from jetbridge.queueing.policy import plan
 from jetbridge.queueing.state import Demand, Holder, Host, Need, Person, Pool, Request, Rules, Shape, State
@@ -84,12 +85,19 @@ class Cluster:
         if event == "arrive":
             self.waiting[name] = self.request(number)
         elif event == "end":
-            self.running[job.project] -= job.size.gpus
-            self.held[job.project, job.user] -= job.size.gpus
-            self.holders[name] = self.holders[name]._replace(ends=self.date, leaving=True)
-            heapq.heappush(self.events, (self.now + RULES.cleaning_seconds, number, "cleaned"))
+            self.end_turn(number, RULES.cleaning_seconds)
         else:
             self._add(self.holders.pop(name).host, job.size, 1)
+
+    def end_turn(self, number: int, seconds_until_free: float) -> None:
+        job, name = self.jobs[number], str(number)
+        self.running[job.project] -= job.size.gpus
+        self.held[job.project, job.user] -= job.size.gpus
+        self.holders[name] = self.holders[name]._replace(ends=self.date, leaving=True)
+        heapq.heappush(self.events, (self.now + seconds_until_free, number, "cleaned"))
+
+    def seconds_to_run(self, number: int) -> float:
+        return self.jobs[number].seconds
 
     def start(self, name: str, host: str) -> None:
         job = self.jobs[int(name)]
@@ -109,7 +117,7 @@ class Cluster:
         self.running[job.project] += job.size.gpus
         self.held[job.project, job.user] += job.size.gpus
         self.started[number] = self.now
-        heapq.heappush(self.events, (self.now + job.seconds, number, "end"))
+        heapq.heappush(self.events, (self.now + self.seconds_to_run(number), number, "end"))
 
     @property
     def state(self) -> State:
@@ -118,14 +126,18 @@ class Cluster:
 
     def serve(self) -> datetime | None:
         """Apply the policy, and return when it asks for its next pass."""
-        if not any(free[0] for free in self.free.values()):
+        has_free_gpus = any(free[0] for free in self.free.values())
+        if not has_free_gpus and not any(each.preemptible for each in self.holders.values()):
             return None
         decided = plan(self.state)
+        self.apply(decided)
+        return decided.review_at
+
+    def apply(self, decided: Plan) -> None:
         for name in decided.protect:
             self.waiting[name] = self.waiting[name]._replace(protected=self.date)
         for start in decided.starts:
             self.start(start.server, start.host)
-        return decided.review_at
 
     def _add(self, host: str, size: Size, sign: int) -> None:
         self.free[host] = [has + sign * amount for has, amount in zip(self.free[host], size, strict=True)]

@@ -16,7 +16,7 @@ With --sweep, one person queues many runs beside others' single requests (benchm
 wait `before`, when only projects are ordered, and `after`, when their people are too.
 
 With --team, twelve people share 16 GPUs on the default settings (benchmarks/team.py). It gives the GPU time used and the
-waits when none, half and all of them state a duration.
+waits when none, half and all of them state a duration, or submit jobs that resume and so borrow idle GPUs.
 """
 
 from __future__ import annotations
@@ -128,8 +128,8 @@ def _report_sweep(days: float, seed: int) -> None:
 
 
 def _report_team(days: float, seeds: Sequence[int]) -> None:
-    figures = {name: team.simulate(people, seeds, days) for name, people in team.STATING.items()}
-    report({"benchmark": "queue_policy", "workload": "team", "seeds": seeds, "days": days, "stating": figures})
+    figures = {name: team.simulate(habits, seeds, days) for name, habits in team.COMPARED.items()}
+    report({"benchmark": "queue_policy", "workload": "team", "seeds": seeds, "days": days, "habits": figures})
 
 
 def _options() -> argparse.Namespace:
@@ -141,7 +141,7 @@ def _options() -> argparse.Namespace:
     workloads = parser.add_mutually_exclusive_group()
     workloads.add_argument("--sweep", action="store_true", help="run a sweep beside single requests")
     workloads.add_argument("--returning", action="store_true", help="use servers that stop and return")
-    workloads.add_argument("--team", action="store_true", help="run a team whose members may state durations")
+    workloads.add_argument("--team", action="store_true", help="run a team whose members may state durations or resume")
     parser.add_argument(
         "--rate", type=float, default=215, help="of a copy, in MB/s; benchmarks.joined_move measures it"
     )

@@ -1,7 +1,8 @@
-"""A team on the default settings, of which some members state durations. ``queue_policy --team`` runs it.
+"""A team on the default settings, of which some state durations or resume their jobs. ``queue_policy --team`` runs it.
 
 The team is invented. Each person has a project and two servers, and no flavor has a time limit. A server asks for GPUs,
-runs, and asks again after a pause, so long waits slow the demand.
+runs, and asks again after a pause, so long waits slow the demand. A regular turn may move it to another host, which
+takes no time. It borrows only on the host of its last turn.
 """
 
 from __future__ import annotations
@@ -9,13 +10,16 @@ from __future__ import annotations
 import heapq
 import math
 import random
-from collections import defaultdict
-from collections.abc import Sequence
+from collections import Counter, defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import datetime
 from statistics import fmean
-from typing import Any
+from typing import Any, NamedTuple
 
-from benchmarks.cluster import DAY, EPOCH, HOUR, LOAD, Cluster, Job, summary
+from benchmarks.cluster import DAY, EPOCH, HOUR, LOAD, RULES, Cluster, Job, fits, summary
 from benchmarks.workload import Size
+from jetbridge.queueing.decisions import Plan
 from jetbridge.queueing.policy import with_started
 from jetbridge.queueing.state import Request
 
@@ -25,7 +29,33 @@ GPUS = sum(host.gpus for host in HOSTS)
 PERCENT_OF_TURNS = {Size(gpus, 8 * gpus, 65536 * gpus): share for gpus, share in {1: 70, 2: 18, 4: 9, 8: 3}.items()}
 CAUTION = 2
 """A member states this multiple of the time that the turn will take."""
-STATING = {"none": 0, "half": PEOPLE // 2, "all": PEOPLE}
+INTERRUPTION_SECONDS = 300
+"""Each interruption makes a job this much longer, and that time does not count as use."""
+NAMES = [f"person{number}" for number in range(PEOPLE)]
+
+
+class Habits(NamedTuple):
+    """How many of the people state a duration, and how many submit jobs that resume."""
+
+    stating: int = 0
+    resuming: int = 0
+
+
+COMPARED = {
+    "neither": Habits(),
+    "half state": Habits(stating=PEOPLE // 2),
+    "all state": Habits(stating=PEOPLE),
+    "half resume": Habits(resuming=PEOPLE // 2),
+    "all resume": Habits(resuming=PEOPLE),
+    "all state and resume": Habits(stating=PEOPLE, resuming=PEOPLE),
+}
+
+
+@dataclass
+class Server:
+    owner: str
+    rng: random.Random
+    host: str | None = None
 
 
 def draw_seconds(rng: random.Random) -> float:
@@ -41,33 +71,79 @@ def mean_pause() -> float:
 
 
 class Team(Cluster):
-    """Each server draws its turns from a generator of its own, so they are the same however many people state."""
+    """Each server draws its turns from a generator of its own, so they are the same whatever the people's habits."""
 
-    def __init__(self, stating: int, seed: int) -> None:
+    def __init__(self, habits: Habits, seed: int) -> None:
         super().__init__(HOSTS, [], PERCENT_OF_TURNS)
-        people = [f"person{number}" for number in range(PEOPLE)]
-        self.usage = dict.fromkeys(people, 0.0)
-        self._stating, self._pause = set(people[:stating]), mean_pause()
-        self._generators: list[random.Random] = []  # of each job's server
+        self.usage = dict.fromkeys(NAMES, 0.0)
+        self.waited: dict[int, float] = {}  # by job: the seconds of the waits that have ended
+        self.interruptions = Counter[int]()  # by job
+        self._stating, self._resuming = set(NAMES[: habits.stating]), set(NAMES[: habits.resuming])
+        self._pause = mean_pause()
+        self._servers: list[Server] = []  # of each job
+        self._waiting_since: dict[int, float] = {}
+        self._seconds_left: dict[int, float] = {}  # of each job's work, at the beginning of its turn
+        self._borrowed: dict[str, Request] = {}  # the requests with which the borrowers return
         self._review_at: float | None = None
         for number in range(PEOPLE * SERVERS_EACH):
-            self._ask_later(people[number // SERVERS_EACH], random.Random(f"{seed} {number}"))
+            self._ask_later(Server(NAMES[number // SERVERS_EACH], random.Random(f"{seed} {number}")))
 
-    def _ask_later(self, person: str, rng: random.Random) -> None:
+    def _ask_later(self, server: Server) -> None:
+        rng, number = server.rng, len(self.jobs)
         arrival = self.now + rng.expovariate(1 / self._pause)
         [size] = rng.choices(list(PERCENT_OF_TURNS), list(PERCENT_OF_TURNS.values()))
-        self.jobs.append(Job(arrival, person, size, draw_seconds(rng)))
-        self._generators.append(rng)
-        heapq.heappush(self.events, (arrival, len(self.jobs) - 1, "arrive"))
+        self.jobs.append(Job(arrival, server.owner, size, draw_seconds(rng)))
+        self._servers.append(server)
+        self._waiting_since[number], self._seconds_left[number] = arrival, self.jobs[number].seconds
+        heapq.heappush(self.events, (arrival, number, "arrive"))
 
     def request(self, number: int) -> Request:
-        job = self.jobs[number]
+        job, home = self.jobs[number], self._servers[number].host
         stated = round(CAUTION * job.seconds) if job.project in self._stating else None
-        return super().request(number)._replace(seconds=None, stated=stated)
+        request = super().request(number)._replace(seconds=None, stated=stated, home=home)
+        return request._replace(can_borrow=home is not None, resumes=job.project in self._resuming)
+
+    def seconds_to_run(self, number: int) -> float:
+        return self._seconds_left[number]
+
+    def seconds_waited(self, number: int) -> float:
+        return self.waited.get(number, 0) + self.now - self._waiting_since.get(number, self.now)
+
+    def apply(self, decided: Plan) -> None:
+        for victim in {victim for each in decided.preemptions for victim in each.victims}:
+            self._interrupt(int(victim))
+        movers_last = sorted(decided.starts, key=lambda each: self.waiting[each.server].moves_to(each.host))
+        super().apply(decided._replace(starts=tuple(movers_last)))
+        for loan in decided.loans:
+            self._borrowed[loan.server] = self.waiting[loan.server]
+            self.start(loan.server, loan.host)
+            self.holders[loan.server] = self.holders[loan.server]._replace(preemptible=True, borrows=True)
+
+    def start(self, name: str, host: str) -> None:
+        """A server that moves to a borrower's GPUs waits for them there, before all others."""
+        number, request = int(name), self.waiting[name]
+        self._servers[number].host = host
+        if request.moves_to(host) and not fits(self.jobs[number].size, self.free[host]):
+            self.waiting[name] = request._replace(home=host, host=host, protected=datetime.min)
+            heapq.heappush(self.events, (self.now, 0, "review"))
+            return
+        self.waited[number] = self.seconds_waited(number)
+        del self._waiting_since[number]
+        super().start(name, host)
 
     def _expect_end(self, number: int, delay: float = 0) -> None:
         name, request = str(number), self.request(number)
         self.holders[name] = with_started(self.state, request, self.holders[name].host).holders[-1]
+
+    def _interrupt(self, number: int) -> None:
+        if self.holders[str(number)].leaving:
+            return
+        self.events = [each for each in self.events if each[1:] != (number, "end")]
+        heapq.heapify(self.events)
+        self._seconds_left[number] += INTERRUPTION_SECONDS - (self.now - self.started[number])
+        self._waiting_since[number] = self.now
+        self.interruptions[number] += 1
+        self.end_turn(number, RULES.turnover)
 
     def step(self) -> float:
         """Handle the next event, and return the GPU-seconds that were used before it."""
@@ -77,8 +153,12 @@ class Team(Cluster):
         if event != "review":
             self.handle(number, event)
         if event == "end":
-            self._ask_later(self.jobs[number].project, self._generators[number])
-        elif review_at := self.serve():
+            self._borrowed.pop(str(number), None)
+            self._ask_later(self._servers[number])
+            return used
+        if event == "cleaned" and str(number) in self._borrowed:
+            self.waiting[str(number)] = self._borrowed.pop(str(number))
+        if review_at := self.serve():
             self._review_later((review_at - EPOCH).total_seconds() + 1)
         return used
 
@@ -88,16 +168,35 @@ class Team(Cluster):
             heapq.heappush(self.events, (time, 0, "review"))
 
 
-def simulate(stating: int, seeds: Sequence[int], days: float = DAYS) -> dict[str, Any]:
-    """Return the figures of all seeds together. A request that still waits at the end counts with its wait so far."""
-    used, offered, waits = 0.0, 0.0, defaultdict(list)
+def simulate(habits: Habits, seeds: Sequence[int], days: float = DAYS) -> dict[str, Any]:
+    """Return the figures of all seeds together. A request that still waits at the end counts with its wait so far.
+
+    The second half of the team neither states nor resumes, unless all do.
+    """
+    used, offered = 0.0, 0.0
+    waits: list[tuple[Job, float]] = []
+    interruptions: list[int] = []
     for seed in seeds:
-        team = Team(stating, seed)
+        team = Team(habits, seed)
         while team.now < days * DAY:
             used += team.step()
         offered += GPUS * team.now
         for number, job in enumerate(team.jobs):
             if job.arrival <= team.now:
-                waits[job.size.gpus].append((team.started.get(number, team.now) - job.arrival) / HOUR)
-    by_gpus = {gpus: summary(hours) for gpus, hours in sorted(waits.items())}
-    return {"used_pct": round(100 * used / offered, 1), "wait_hours_by_gpus": by_gpus}
+                waits.append((job, team.seconds_waited(number) / HOUR))
+                interruptions.append(team.interruptions[number])
+                used -= team.interruptions[number] * INTERRUPTION_SECONDS * job.size.gpus
+    return {
+        "used_pct": round(100 * used / offered, 1),
+        "wait_hours_by_gpus": _by_gpus(waits, NAMES),
+        "second_half_wait_hours_by_gpus": _by_gpus(waits, NAMES[PEOPLE // 2 :]),
+        "interruptions_per_job": {"mean": round(fmean(interruptions), 2), "max": max(interruptions)},
+    }
+
+
+def _by_gpus(waits: Sequence[tuple[Job, float]], people: Collection[str]) -> dict[int, dict[str, float]]:
+    hours = defaultdict(list)
+    for job, waited in waits:
+        if job.project in people:
+            hours[job.size.gpus].append(waited)
+    return {gpus: summary(hours[gpus]) for gpus in sorted(hours)}

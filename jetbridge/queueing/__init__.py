@@ -11,6 +11,7 @@ Servers and requests:
 - An *obstacle* is why a request cannot have its turn on one host now: the host is busy, or is promised to another.
 - A request has its *turn* when it may claim a host. It runs later if its disks must first be copied from its *home*.
 - A *regular* server is one that is not preemptible. *Victims* are preemptible servers that are stopped for a regular one.
+- A *borrower* has a resumable job and no regular turn. For one turn, its *loan*, it is preemptible on its home.
 - A *protected* request was overtaken by a smaller one, and now comes before all that were not.
 - A request is *crowded* out of a host if servers that do not have its devices hold the memory or CPUs that it needs.
 - A request's *patience* is how much longer it may wait.

@@ -56,6 +56,7 @@ class Wait(NamedTuple):
     ``unused`` has the reservations whose unused devices it waits for. ``starts_with`` is the longest duration that it
     could state to start now, in seconds. ``place`` belongs to ``expected``, and may differ from the promise.
     ``unusable`` is a reservation of its project that it waits behind, because that is for another flavor or server.
+    It ``would_borrow`` now if its job resumed.
     """
 
     position: int
@@ -68,6 +69,7 @@ class Wait(NamedTuple):
     starts_with: int | None = None
     place: Place | None = None
     unusable: str | None = None
+    would_borrow: bool = False
 
 
 class Preemption(NamedTuple):
@@ -82,7 +84,7 @@ class Plan(NamedTuple):
 
     ``protect`` are requests that a smaller one has overtaken. The caller stores the time as ``Request.protected``.
     ``review_at`` is when time alone can next change the plan. ``wanted`` has the servers without a time limit whose
-    devices another person waits for, each with one such request.
+    devices another person waits for, each with one such request. ``loans`` start as preemptible servers.
     """
 
     starts: tuple[Start, ...] = ()
@@ -90,6 +92,7 @@ class Plan(NamedTuple):
     protect: tuple[str, ...] = ()
     review_at: datetime | None = None
     wanted: Mapping[str, str] = {}
+    loans: tuple[Start, ...] = ()
 
 
 class Admission(NamedTuple):

@@ -105,7 +105,7 @@ class Planner:
             is_first_refusal = kind not in refused
             if is_first_refusal or seconds < refused[kind].seconds:
                 obstacles = self.obstacles(request)
-                if self._start_on_best(request, self._open_hosts(request, obstacles)):
+                if self._serve_now(request, obstacles):
                     continue
                 refused[kind] = _Refused(seconds, obstacles)
             self._hold_back(request, refused[kind].obstacles)
@@ -119,6 +119,18 @@ class Planner:
                     promised += 1
                 else:
                     unplaceable.add(kind)
+
+    def _serve_now(self, request: Request, obstacles: Obstacles) -> bool:
+        """Start the request, or end the loans that are in its way, however far back in the queue it is."""
+        if self._start_on_best(request, self._open_hosts(request, obstacles)):
+            return True
+        if request.preemptible or obstacles.keys().isdisjoint(self.table.borrowers.values()):
+            return False
+        if (promise := self.soonest(request, before=self.soon)) is None:
+            return False
+        self._hold_back(request, obstacles)
+        self.book(request, promise)
+        return True
 
     def _hold_back(self, request: Request, obstacles: Obstacles) -> None:
         self.held_back[request.server] = obstacles
@@ -359,7 +371,8 @@ class Planner:
         at_home = self.soonest(request._replace(host=request.home), slot)
         if at_home is None or at_home.start > min(runs_after_move, request.patience):
             return None
-        if at_home.victims and not move_preempts:  # saving a copy is no reason to stop a server
+        only_ends_loans = all(each in self.table.borrowers for each in at_home.victims)
+        if not only_ends_loans and not move_preempts:  # saving a copy is no reason to stop any other server
             return None
         return at_home
 
@@ -441,7 +454,7 @@ class Planner:
             self.table.actual(host).book(booking)  # a preemptible server that started now would be stopped at once
         self.groups.follow(request, host)
 
-    def soonest(self, request: Request, slot: Slot | None = None) -> Promise | None:
+    def soonest(self, request: Request, slot: Slot | None = None, before: float = UNDATED) -> Promise | None:
         """Return the dated turn that lets the server run first. Among immediate ones, prefer the fewest preemptions."""
 
         def runs_at(promise: Promise) -> float:
@@ -456,13 +469,12 @@ class Planner:
             best = self.soonest(request._replace(host=slot.host), slot)
             if best and best.start <= self.soon:
                 return best
-        before = UNDATED  # a later turn cannot be better
         for host in self.hosts(request):
             if slot is not None and not self._slot_can_be_on(request, slot, host):
                 continue
             found = self._soonest_on(request, host, slot, before)
             if found and (best is None or rank(found) < rank(best)):
-                best, before = found, max(runs_at(found), self.soon) + 1
+                best, before = found, min(max(runs_at(found), self.soon) + 1, before)  # no later turn is better
         return best
 
     def _soonest_on(self, request: Request, host: str, slot: Slot | None, before: float) -> Promise | None:

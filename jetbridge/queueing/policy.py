@@ -14,6 +14,7 @@ from datetime import datetime, timedelta
 from math import inf
 
 from jetbridge.queueing.blockers import wanted_holders
+from jetbridge.queueing.borrowing import Lender
 from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Admission, Cause, Plan, Wait
 from jetbridge.queueing.durations import delays_undated, longest_that_starts
@@ -30,15 +31,19 @@ from jetbridge.queueing.waits import list_waits, shortage, wait_cause
 
 
 def plan(state: State) -> Plan:
-    """Decide which waiting requests start now, and which preemptible servers shut down."""
+    """Decide which waiting requests start or borrow now, and which preemptible servers shut down."""
     planner = Planner(state)
     ordered = planner.run(state.waiting)
+    protect = overtaken_requests(planner, ordered) if planner.starts else ()
+    loans = Lender(planner).lend(ordered)
+    borrowers = {each.server for each in loans}
     return Plan(
         starts=tuple(planner.starts.values()),
         preemptions=tuple(planner.preemptions),
-        protect=overtaken_requests(planner, ordered) if planner.starts else (),
+        protect=protect,
         review_at=_next_review(planner) if ordered else None,
-        wanted=wanted_holders(planner, ordered),
+        wanted=wanted_holders(planner, [each for each in ordered if each.server not in borrowers]),
+        loans=loans,
     )
 
 

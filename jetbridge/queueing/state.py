@@ -158,6 +158,7 @@ class Holder(NamedTuple):
     - ``reserved_since`` is the start of the first of the reservations in which it has run without a break.
     - A ``spare`` holder is the second claim of a server that moves.
     - A ``copying`` holder claims only after its disks have arrived. Preemptible servers may use its devices until then.
+    - One that ``borrows`` is preemptible for this turn only.
     """
 
     server: str
@@ -176,6 +177,7 @@ class Holder(NamedTuple):
     copying: bool = False
     owner: Person | None = None
     stated: bool = False
+    borrows: bool = False
 
     @property
     def name(self) -> str:
@@ -223,6 +225,10 @@ class Request(NamedTuple):
 
     user: str = ""  # who owns the server, whoever made the request
     stated: int | None = None  # the seconds that a member has stated for this turn
+
+    # Its job.
+    can_borrow: bool = False  # it has a job, and its server could be interrupted on its home
+    resumes: bool = False  # that job may be interrupted
 
     @property
     def length(self) -> float:

@@ -60,6 +60,7 @@ class Timetable:
             if holder.reservation is not None and holder.host not in down:
                 self._members.setdefault(holder.server, []).append(holder)
         self.preemption = any(each.preemptible for servers in (state.holders, state.waiting) for each in servers)
+        self.borrowers = {each.server: each.host for each in state.holders if each.borrows}
         self.slots = {name: self._slots(each) for name, each in self._reservations.items()}
         self._enter_reservations()
 

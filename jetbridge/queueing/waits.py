@@ -11,6 +11,7 @@ from dataclasses import replace
 
 from jetbridge.queueing import groups
 from jetbridge.queueing.blockers import reservations_in_the_way, unusable_reservation, unused_places
+from jetbridge.queueing.borrowing import Lender
 from jetbridge.queueing.calendar import Calendar
 from jetbridge.queueing.decisions import Cause, Turn, Wait
 from jetbridge.queueing.durations import Offers
@@ -48,7 +49,16 @@ def list_waits(state: State, only: str | None = None) -> dict[str, Wait]:
         blockers = in_the_way.get(server, ()), reservations_in_the_way(planner, request, unused)
         unusable = unusable_reservation(planner, request, turn)
         waits[server] = Wait(position, cause, expected, host, reason, *blockers, offers.of(server), place, unusable)
+    for server in _would_borrow(planner, ordered) & waits.keys():
+        waits[server] = waits[server]._replace(would_borrow=True)
     return waits
+
+
+def _would_borrow(planner: Planner, ordered: Sequence[Request]) -> set[str]:
+    """Return the requests that wait only because their jobs do not resume. This enters the plan's loans."""
+    lender = Lender(planner)
+    lender.lend(ordered)
+    return {each.server for each in ordered if not each.resumes and lender.would_lend(each)}
 
 
 def _in_order_of_starts(planner: Planner, ordered: Sequence[Request], future: Outlook) -> list[Request]:

@@ -28,6 +28,9 @@ def test_colleagues_wait_less_than_one_turn_beside_a_sweep():
         assert after[user]["max"] < 8 < before[user]["mean"]
 
 
-def test_a_team_uses_more_gpu_time_when_its_members_state_durations():
-    nobody, everybody = (team.simulate(people, [1], days=10) for people in (0, team.PEOPLE))
-    assert nobody["used_pct"] < everybody["used_pct"] <= 100
+def test_a_team_uses_more_gpu_time_when_its_members_state_durations_or_resume():
+    names = "neither", "all state", "all resume"
+    neither, stating, resuming = (team.simulate(team.COMPARED[name], [1], days=7) for name in names)
+    assert neither["used_pct"] < stating["used_pct"] <= 100
+    assert neither["used_pct"] < resuming["used_pct"] <= 100
+    assert resuming["interruptions_per_job"]["max"] > 0
