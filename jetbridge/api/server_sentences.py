@@ -122,7 +122,15 @@ def of_request(context: RequestContext, listed: QueuedRequest, places: Places, n
     sentence = sentence.with_fields(**cause.fields, cause=cause.code, expires=listed.expires_at if gives_up else None)
     if gives_up or cause.family == "never":
         sentence = sentence.with_fields(remedy="")
-    return _with_offer(sentence, context, listed, place.get("starts_with"))
+    return _with_offer(_with_loan(sentence, context, listed, place), context, listed, place.get("starts_with"))
+
+
+def _with_loan(sentence: Sentence, context: RequestContext, listed: QueuedRequest, place: QueuePlace) -> Sentence:
+    """Tell the owner of a waiting job that it would borrow now if it resumed. Nobody else may replace it."""
+    is_owner = (context.user, context.project) == (listed.user_id, listed.spec.project_id)
+    if not place.get("would_borrow") or not is_owner or listed.locked:
+        return sentence
+    return sentence.with_fields(remedy="resume", would_borrow=True, server=listed.name)
 
 
 def _with_offer(sentence: Sentence, context: RequestContext, listed: QueuedRequest, seconds: int | None) -> Sentence:

@@ -58,7 +58,7 @@ def before_start(host: AgentHost, context: RequestContext, server: Server) -> Se
         raise BuildAborted("The server is not started again, because its job has already begun")
     boot_id = _boot_id(host)  # also for a job that does not resume, because one that does may replace it meanwhile
     starting = partial(replace, state=JobState.STARTING, may_be_on_drive=True, cause=None, host_boot_id=boot_id)
-    return _change(host, server, starting)
+    return _change(host, server, partial(starting, is_borrowing=server.loan_asked_at is not None))
 
 
 def _boot_id(host: AgentHost) -> str | None:

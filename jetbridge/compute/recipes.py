@@ -16,6 +16,7 @@ from jetbridge.model.guests.recipe_report import RecipeReport, after_reading
 from jetbridge.model.guests.recipes import RECIPES_KEY, accepts_licence, requested
 from jetbridge.model.server import Server, TaskState
 from jetbridge.pci import gpu_models
+from jetbridge.steps import loans
 from jetbridge.virt.children import PCI_DEVICES
 from jetbridge.virt.hostfacts import SysfsFacts
 from jetbridge.virt.in_guest.recipe_script import Downloads, GuestJob, recipe_script
@@ -82,4 +83,6 @@ def record_reading(host: AgentHost, server: Server, console: bytes) -> RecipeRep
     report = after_reading(server.recipe_report, console, host.now())
     if report != server.recipe_report:
         host.database.write(partial(servers.set_recipe_report, uuid=server.uuid, report=report))
+        if report.has_finished and loans.is_first_boot(server):
+            host.database.write(partial(loans.record_boot, server=server))
     return report

@@ -121,6 +121,7 @@ _CHECKSUM = sa.select(
     sa.func.count(_t.compute_node_id),
     sa.func.sum(sa.case((_b.state == "waiting", 1), else_=0)),
     sa.func.max(sa.case((_b.state == "waiting", _b.updated_at))),
+    sa.func.max(sa.case((_b.state == "waiting", _i.updated_at))),  # as with another job
     sa.func.count(_t.protected_at),
     sa.func.sum(_i.time_limit_seconds),
     sa.func.sum(_i.stated_seconds),

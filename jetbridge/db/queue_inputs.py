@@ -45,7 +45,8 @@ _TIMERS_CHECKSUM = _TIMERS.with_only_columns(
     sa.func.sum(_i.time_limit_seconds),
     sa.func.sum(_i.stated_seconds),
 )
-_PREEMPTIBLE = sa.select(flavor_extra_specs.c.key).where(flavor_extra_specs.c.key == PREEMPTIBLE_KEY).limit(1)
+_ANY_LOAN = sa.exists().where(_i.loan_asked_at.is_not(None), NOT_DELETED)
+_ANY_PREEMPTIBLE = sa.select(sa.exists().where(flavor_extra_specs.c.key == PREEMPTIBLE_KEY) | _ANY_LOAN)
 _u = unused_reservations.c
 _ONE_DEVICE = sa.literal_column("1", sa.Integer)
 _USES = (
@@ -94,8 +95,9 @@ def last_release(conn: Connection, server_uuids: Collection[str]) -> dict[str, d
     return {uuid: time for uuid, time in conn.execute(query.group_by(_h.instance_uuid)) if time is not None}
 
 
-def any_preemptible_flavor(conn: Connection) -> bool:
-    return conn.execute(_PREEMPTIBLE).first() is not None
+def any_preemptible(conn: Connection) -> bool:
+    """Return whether a flavor is preemptible, or a server borrows."""
+    return bool(conn.execute(_ANY_PREEMPTIBLE).scalar())
 
 
 def used_between(conn: Connection, start: datetime, end: datetime) -> Sequence[Any]:

@@ -92,6 +92,9 @@ class Changes(TypedDict, total=False):
     time_limit_seconds: int | None
     stated_seconds: int | None
     visit: Visit | None
+    loan_asked_at: datetime | None
+    loan_protected_at: datetime | None
+    booted_with: str | None
 
 
 def create(
@@ -333,6 +336,7 @@ def revive(conn: Connection, uuid: str, name: str, remains: Remains) -> None:
     without_turn = dict.fromkeys(
         ("asker_id", "preempted_at", "stated_seconds", "visit", "recipe_report", "detached_volumes")
     )
+    without_turn |= dict.fromkeys(("loan_asked_at", "loan_protected_at"))
     own = {"display_name": name, "login_offer": offer and canonical(offer.to_json())}
     conn.execute(instances.update().where(_t.uuid == uuid).values(**alive, **stopped, **without_turn, **own))
     server_labels.replace_tags(conn, uuid, remains.tags)

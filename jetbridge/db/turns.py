@@ -36,12 +36,13 @@ class Turn(NamedTuple):
     reservations: tuple[str, ...] = ()
     is_stranded: bool = False
     is_preemptible: bool = False
+    is_borrowed: bool = False
 
 
 _h, _i, _x = device_holdings.c, instances.c, instance_extra.c
 _COLUMNS = _h.kind, _h.model, _h.host, _h.address, _h.project_id, _h.user_id, _h.started_at
 _CURRENT = (
-    sa.select(_h.id, _h.instance_uuid, _i.display_name, _x.flavor, *_COLUMNS)
+    sa.select(_h.id, _h.instance_uuid, _i.display_name, _x.flavor, _i.loan_asked_at, *_COLUMNS)
     .where(_h.ended_at.is_(None), _i.uuid == _h.instance_uuid, _x.instance_uuid == _h.instance_uuid)
     .order_by(_h.id)
 )
@@ -66,7 +67,7 @@ def ended(conn: Connection, gpus: Gpus, after: datetime, until: datetime | None 
 def current(conn: Connection, gpus: Gpus, down_hosts: Collection[str], now: datetime) -> Iterator[Turn]:
     timers, members = queue_inputs.timers(conn), reservation_members.read(conn, now)
     lost, flavor_of = lost_devices.holding_ids(conn), cache(flavor_from_text)
-    for holding, server, name, flavor, kind, model, host, address, project, user, start in conn.execute(_CURRENT):
+    for holding, server, name, flavor, loan, kind, model, host, address, project, user, start in conn.execute(_CURRENT):
         if not gpus.include(kind, model):
             continue
         timer, member = timers.get(server), members.get(server)
@@ -74,5 +75,6 @@ def current(conn: Connection, gpus: Gpus, down_hosts: Collection[str], now: date
         is_stranded = host in down_hosts or holding in lost
         end = min((max(each, now) for each in ends if each and not is_stranded), default=None)
         chain = member.chain if member else ()
-        gives_way = is_preemptible(flavor_of(flavor))
-        yield Turn(model, host, address, project, user, start, end, server, name, chain, is_stranded, gives_way)
+        turn = Turn(model, host, address, project, user, start, end, server, name, chain, is_stranded)
+        is_borrowed = loan is not None
+        yield turn._replace(is_preemptible=is_borrowed or is_preemptible(flavor_of(flavor)), is_borrowed=is_borrowed)

@@ -169,6 +169,9 @@ class Server:
     asker_id: str | None = None  # the user who asked for its present turn, unless that was its owner
     stated_seconds: int | None = None  # the duration that a member has stated for its present or requested turn
     visit: Visit | None = None
+    loan_asked_at: datetime | None = None  # its present or granted turn is borrowed, for a request made at this time
+    loan_protected_at: datetime | None = None  # when that request became protected
+    booted_with: str | None = None  # the ``boot_devices`` with which cloud-init and the recipes last ended on its disk
 
     @property
     def listed_volumes(self) -> tuple[BlockDevice, ...]:
@@ -189,6 +192,11 @@ class Server:
     def is_released(self) -> bool:
         """Whether it has released its GPUs, CPUs and memory."""
         return self.footprint is Footprint.DISKS_ONLY
+
+    @property
+    def borrows(self) -> bool:
+        """Whether it holds its GPUs only until someone else needs them."""
+        return self.loan_asked_at is not None and self.host is not None and self.footprint is Footprint.FULL
 
     @property
     def has_open_job(self) -> bool:

@@ -64,8 +64,7 @@ class Lender:
 
     def _is_handing_over(self, host: str) -> bool:
         """The next plan may give the free devices to a request, together with those that are about to be free."""
-        holds = self._table.actual(host).holds
-        return any(holder.demand.needs and until <= self._table.turnover for holder, until in holds)
+        return any(until <= self._table.turnover for _, until in self._table.actual(host).holds)
 
     def _with_near_claims(self, host: str) -> Calendar:
         """Return the host with all its servers, and the bookings that would soon end a loan."""

@@ -124,7 +124,9 @@ class Planner:
         """Start the request, or end the loans that are in its way, however far back in the queue it is."""
         if self._start_on_best(request, self._open_hosts(request, obstacles)):
             return True
-        if request.preemptible or obstacles.keys().isdisjoint(self.table.borrowers.values()):
+        lending = obstacles.keys() & self.table.borrowers.values() if self.table.borrowers else ()
+        has_room = (self.calendar(request, host).has_room(request.shape.demands[host]) for host in lending)
+        if request.preemptible or not any(has_room):
             return False
         if (promise := self.soonest(request, before=self.soon)) is None:
             return False
@@ -500,7 +502,9 @@ class Planner:
         turnover = self.table.turnover
 
         def fits_firm(time: float) -> bool:
-            return firm.fits(self.booking(request, host, time, slot))
+            """One that could claim now but for the preemptible servers cannot get the devices that others hold."""
+            turn = self.booking(request, host, time, slot)
+            return firm.fits(turn) or (not after and firm.obstacle(turn._replace(start=0)) is None)
 
         def claim_at(time: float) -> Booking:
             """Only the moment of the claim counts, because a preemptible server can be stopped at any later time."""

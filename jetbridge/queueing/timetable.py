@@ -38,6 +38,11 @@ class Slot:
     bookings: list[tuple[str, Booking]] = field(default_factory=list)
 
 
+def _borrowers(state: State) -> dict[str, str]:
+    """Return the host of each server that borrows."""
+    return {each.server: each.host for each in state.holders if each.borrows}
+
+
 class Timetable:
     """Each host has two calendars, which are built on first use.
 
@@ -60,7 +65,7 @@ class Timetable:
             if holder.reservation is not None and holder.host not in down:
                 self._members.setdefault(holder.server, []).append(holder)
         self.preemption = any(each.preemptible for servers in (state.holders, state.waiting) for each in servers)
-        self.borrowers = {each.server: each.host for each in state.holders if each.borrows}
+        self.borrowers = _borrowers(state)
         self.slots = {name: self._slots(each) for name, each in self._reservations.items()}
         self._enter_reservations()
 

@@ -84,6 +84,7 @@ class QueuePlace(TypedDict):
     moves: NotRequired[bool]  # its disks would be copied to another host first
     shortage: NotRequired[Shortage | None]
     starts_with: NotRequired[int]  # the longest duration, in seconds, with which it would start now
+    would_borrow: NotRequired[bool]  # it would start now if its job resumed
     kept: NotRequired[KeptDevices]  # only for admins
     unused_reservations: NotRequired[list[str]]  # whose devices it waits for; only for admins
 

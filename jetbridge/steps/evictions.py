@@ -60,14 +60,14 @@ def evict(conn: Connection, server: Server, cause: Eviction, settings: Settings)
         return None
     now, shelves = utcnow(), cause.shelves(server, mobility.host_data(conn, server, last_known=True))
     is_unconfirmed = server.vm_state is VmState.RESIZED  # its old claim holds devices too
-    if cause is Eviction.PREEMPTION and not (is_unconfirmed or is_preemptible(server.flavor)):
+    if cause is Eviction.PREEMPTION and not (is_unconfirmed or gives_way(server)):
         return None
     action = ACTIONS["confirm" if is_unconfirmed else "evict-by-shelve" if shelves else "evict-by-release"]
     facts = admission.load(conn, server, settings.service_down_time, for_copy=False)
     if error := refusal(action, facts, SERVICE):
         if facts.host_is_up and not facts.unfinished:  # waiting will not help
             logger.warning("Server %s %s, but cannot be evicted: %s", server.uuid, CAUSES[cause], error)
-        if cause is Eviction.PREEMPTION and is_preemptible(server.flavor):
+        if cause is Eviction.PREEMPTION and gives_way(server):
             _give_notice(conn, server, now)
         return None
     if _failed_within(conn, server, cause, RETRY_SHELVE_AFTER if shelves else RETRY_RELEASE_AFTER, now):
@@ -87,9 +87,18 @@ def evict(conn: Connection, server: Server, cause: Eviction, settings: Settings)
         context,
         server,
         grace_seconds=None if cause is Eviction.TIME_LIMIT else settings.queue_grace_seconds,
-        # A server that its owner has stopped stays stopped. One with a job would return without it, and idle.
-        preempted=runs and cause is Eviction.PREEMPTION and not server.has_open_job,
+        preempted=runs and cause is Eviction.PREEMPTION and _returns_to_queue(server),  # a stopped one stays so
     )
+
+
+def gives_way(server: Server) -> bool:
+    """Return whether the server may be preempted in this turn."""
+    return server.borrows or is_preemptible(server.flavor)
+
+
+def _returns_to_queue(server: Server) -> bool:
+    """A server that ran for a job would return without it, and idle. A job that resumes asks for its own next turn."""
+    return not (server.has_open_job or server.borrows)
 
 
 def preempt(conn: Connection, server_uuid: str, settings: Settings) -> Operation | None:
@@ -173,7 +182,7 @@ def requeue(quotas: Quotas, settings: Settings, run: StepRun) -> None:
 
 def promised_from(conn: Connection, server: Server, now: datetime) -> datetime | None:
     """Return the time from which the scheduler may have promised this server's devices to other requests, or None."""
-    if is_preemptible(server.flavor):
+    if gives_way(server):
         return now
     deadline = admission.deadline(conn, server)
     if deadline and shelves_at_deadline(conn, server) and not queue.has_promises(conn, now):

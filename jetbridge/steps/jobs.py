@@ -21,7 +21,7 @@ from jetbridge.model.notice import Kind, for_owner
 from jetbridge.model.operation import Operation
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import WORKFLOWS, is_deleting
-from jetbridge.steps import durations
+from jetbridge.steps import durations, loans
 
 _BY_FAILURE = {
     "queue.cancelled": Cause.CANCELLED,
@@ -138,6 +138,8 @@ def _after(ended: ServerJob, next_job: ServerJob, request_id: str) -> ServerJob:
 
 def record_change(conn: Connection, server: Server, job: ServerJob) -> None:
     """Store what the server's host has learnt of its job."""
+    if job.state in (JobState.RUNNING, JobState.SUCCEEDED, JobState.FAILED):  # it runs after the guest's recipes
+        loans.record_boot(conn, server)
     if server.has_open_job and not job.is_open:
         _close(conn, server, job)
         return

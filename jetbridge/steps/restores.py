@@ -17,6 +17,7 @@ from jetbridge.db import (
     claims,
     deliveries,
     load,
+    loans,
     operations,
     restore_holds,
     restores,
@@ -63,6 +64,7 @@ def record_restore(conn: Connection) -> int:
     restore_holds.begin(conn)
     load.forget_idleness(conn)  # a server may have been used, or its release postponed, since the backup
     time_limits.forget_stated(conn)  # a server may be in another turn by now, which they must not end
+    loans.end_all(conn)  # likewise
     volume_copies.forget_unless_unconfirmed(conn)
     restores.free_released_devices(conn)
     cancelled = 0

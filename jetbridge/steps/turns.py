@@ -35,7 +35,7 @@ from jetbridge.model.workflow.common import FIND_HOST
 from jetbridge.model.workflow.released import CLAIM_DISK_SPACE
 from jetbridge.pci.port import VnicType
 from jetbridge.quota.checks import Quotas
-from jetbridge.steps import workflows
+from jetbridge.steps import loans, workflows
 
 
 def begin_release(
@@ -129,6 +129,7 @@ def begin_start(
         wait_seconds=wait_seconds,
         search=to_json(HostSearch(CLAIM_AND_START, stay)),
     )
+    update |= loans.end_for_start(conn, server, preempted=preempted)
     return workflows.begin(conn, context, server, CLAIM_AND_START, update, transition=transition)
 
 

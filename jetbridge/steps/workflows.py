@@ -45,7 +45,7 @@ from jetbridge.model.workflow import (
 )
 from jetbridge.rpc.bus import Bus, Payload
 from jetbridge.sentences.message import own, worded
-from jetbridge.steps import durations, jobs, notice_events
+from jetbridge.steps import durations, jobs, loans, notice_events
 
 logger = logging.getLogger(__name__)
 
@@ -234,6 +234,7 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
     actions.finish(conn, uuid, request_id, error=error, failure=failure)
     if note is not None:
         actions.set_message(conn, uuid, request_id, own(note))
+    loans.forget_boot_of_old_disk(conn, server, details)
     if not jobs.action_ended(conn, server, operation):
         notice_events.action_ended(conn, server, operation, details)
     if operation.step != notice_events.REQUEUE:  # a preempted server asks for the same turn again
@@ -242,6 +243,7 @@ def end_action(conn: Connection, server: Server | None, operation: Operation, re
 
 def _end_turn_if_over(conn: Connection, server: Server) -> None:
     durations.end_with_turn(conn, server)
+    loans.end_with_turn(conn, server)
     if server.asker_id:
         notice_events.end_turn_if_off(conn, servers.get(conn, server.uuid))
 

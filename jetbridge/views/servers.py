@@ -92,6 +92,8 @@ class ServerView(ServerDevices, ServerLocation, LoadSummary, GuestState):
     """What it holds on its host: ``full``, ``without_gpus``, or ``disks_only`` once it is released."""
     is_visited: bool
     """Whether it is stopped, and its guest runs only so that its files can be fetched."""
+    is_borrowing: bool
+    """Whether its turn is borrowed, and so ends when someone else needs its GPUs."""
     hardware_version: int
     progress: int
     """The percentage of its ``copy``."""

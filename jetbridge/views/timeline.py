@@ -31,6 +31,8 @@ class TimelineTurn(TypedDict):
     is_stranded: bool
     """Its host is down or has lost the card, so no deadline frees it."""
     is_preemptible: bool
+    is_borrowed: bool
+    """A job that resumes has the GPU until someone else needs it. Such a turn is also preemptible."""
 
 
 class TimelineCard(TypedDict):

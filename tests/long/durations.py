@@ -100,7 +100,7 @@ def a_member_extends_or_drops_a_duration(scene: Scene) -> None:
     scene.counts["durations changed"] += response.is_success
     end = scene.facts().ends.get(server.uuid)
     is_longer = end is None or end > facts.ends[server.uuid] + SLACK
-    if response.is_success and is_longer and scene.properties.calm and not server.flavor.preemptible:
+    if response.is_success and is_longer and scene.properties.calm and not server.gives_way:
         assert not _is_awaited(scene, facts, server), f"{server} has extended its turn while a request waits for it"
 
 

@@ -21,7 +21,7 @@ _NODE = "JOIN compute_nodes n ON n.id = compute_node_id AND n.deleted = 0"
 _QUERIES = {
     "servers": """
         SELECT uuid, display_name, project_id, user_id, flavorid, vm_state, task_state, host, footprint, locked, launched_at,
-            image_ref, root_gb, stated_seconds, g.group_uuid,
+            image_ref, root_gb, stated_seconds, loan_asked_at, g.group_uuid,
             (SELECT policy FROM server_groups s WHERE s.uuid = g.group_uuid) AS policy
         FROM instances i LEFT JOIN server_group_members g ON g.instance_uuid = i.uuid
         WHERE i.deleted = 0 ORDER BY i.id""",
@@ -67,6 +67,7 @@ class Server:
     image_ref: str | None
     root_gb: int
     stated_seconds: int | None
+    loan_asked_at: str | None
     group_uuid: str | None
     policy: str | None
 
@@ -82,6 +83,10 @@ class Server:
     def owner(self) -> str:
         """Its user, or a member of its project if an admin has made it there."""
         return _MEMBERSHIPS.get((self.user_id, self.project_id)) or USERS[self.project_id]
+
+    @property
+    def gives_way(self) -> bool:
+        return self.flavor.preemptible or (self.loan_asked_at is not None and not self.released)
 
     @property
     def released(self) -> bool:

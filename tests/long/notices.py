@@ -29,7 +29,7 @@ OUTCOMES = ("started", "stopped", "restarted", "changed", "deleted", "job_ended"
 
 _SERVERS = """
 SELECT uuid, user_id, project_id, host, task_state, power_state, deleted,
-    json_extract(job, '$.is_open') AND json_extract(job, '$.state') != 'queued' FROM instances
+    json_extract(job, '$.is_open') AND json_extract(job, '$.state') != 'queued', json_extract(job, '$.resume') FROM instances
 """
 _RESERVATIONS = "SELECT uuid, user_id, end_at FROM reservations"
 _ACTIONS = """
@@ -55,6 +55,7 @@ class Server(NamedTuple):
     power: int
     deleted: int
     has_job: int | None
+    resumes: int | None
 
 
 class Action(NamedTuple):
@@ -137,6 +138,8 @@ class Notices:
         if server.deleted or server.task == "deleting":  # the delete has ended its other actions
             return
         had_turn = action.waited and action.name in STARTS
+        if server.resumes and (had_turn or action.user_id in FORCES):  # the turns of such a job are no news
+            return
         if had_turn:
             people, words = self._owners(server) | ({actor} - {None}), ["turn came"]
         elif action.user_id in FORCES and action.name in ("release", "shelve"):
@@ -174,7 +177,7 @@ class Notices:
             if guest is None and server.has_job:
                 continue  # the job's notice comes when the host has read its result; jobs.py limits that time
             actors, people = self._actors.pop(uuid, set()), self._owners(server)
-            if run and run.guest != guest:
+            if run and run.guest != guest and not server.resumes:
                 for user in run.people - actors:
                     told = [each for each in self._about(user, uuid) if each["id"] > run.notice]
                     kinds = OUTCOMES

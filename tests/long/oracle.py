@@ -160,7 +160,7 @@ class Oracle:
         victims = {
             each.uuid
             for each in self._facts.servers.values()
-            if each.flavor.preemptible and not request.flavor.preemptible
+            if each.gives_way and not request.flavor.preemptible
             if each.task_state is None and each.vm_state in ("active", "paused", "stopped", "rescued")
         }
         free, groups = [Part("disk", -VOLUME_SPACE_GB)], set()
@@ -224,7 +224,7 @@ class Oracle:
     def _fills_place(self, uuid: str, reservation: dict, host: Host) -> bool:
         """Return whether the server holds exactly one place on the host, for as long as the reservation lasts."""
         server = self._facts.servers.get(uuid)
-        if server is None or server.flavor.preemptible or uuid in self._facts.waiting:
+        if server is None or server.gives_way or uuid in self._facts.waiting:
             return False
         if any(each.owner == uuid and not each.usable for each in host.parts):
             return False  # the reservation keeps a working device for it too
@@ -243,7 +243,7 @@ class Oracle:
     def _not_before(self, request: Request, host: Host) -> datetime:
         """Return a time before which the request cannot start on the host."""
         servers = self._facts.servers
-        firm = {uuid for uuid, each in servers.items() if not (each.flavor.preemptible or each.task_state)}
+        firm = {uuid for uuid, each in servers.items() if not (each.gives_way or each.task_state)}
         if _fits(request.demand(host), [each for each in host.parts if each.owner not in firm]):
             return self._facts.now
         return min(self._facts.ends.get(each.owner, datetime.max) for each in host.parts if each.owner in firm)

@@ -31,6 +31,7 @@ ACTIONS = {
     "reboot": "hard-reboot",
     "recreate": "delete",
     "run_again": "run-job",
+    "resume": "replace-job",
     "stop_for_card": "stop",
     "release_for_card": "release",
 }

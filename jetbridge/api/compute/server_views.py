@@ -233,6 +233,7 @@ def _fields_of_turn(server: Server) -> dict[str, Any]:
         "jetbridge:footprint": None if server.footprint is Footprint.FULL else server.footprint,
         "jetbridge:time_limit_seconds": server.time_limit_seconds,
         "jetbridge:duration_seconds": server.stated_seconds,
+        "jetbridge:borrowing": server.borrows or None,
     }
     return {name: value for name, value in found.items() if value is not None}
 

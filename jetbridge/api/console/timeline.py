@@ -202,6 +202,7 @@ def _turn(turn: Turn, count: int, viewer: Viewer) -> TimelineTurn:
         "in_reservation": bool(turn.reservations),
         "is_stranded": turn.is_stranded,
         "is_preemptible": turn.is_preemptible,
+        "is_borrowed": turn.is_borrowed,
     }
 
 

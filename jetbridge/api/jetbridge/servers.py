@@ -91,6 +91,7 @@ def views(services: ApiServices, context: RequestContext, names: Names, found: l
             "fault": reasons[uuid].message if uuid in reasons else None,
             "footprint": server.footprint.value,
             "is_visited": server.visit is not None,
+            "is_borrowing": server.borrows,
             "hardware_version": server.hardware_version,
             "progress": server.progress,
             "rescue_image_id": server.rescue_image,

@@ -54,7 +54,7 @@ def list_servers(
         (
             each["name"],
             each["state"],
-            guest_state.gpus_with_cuda(each, own_servers.gpus_of(each)) or None,
+            _gpus(each) or None,
             table_time(deadlines[each["id"]]) if each["id"] in deadlines else None,
             each["user"],
             *([_job_state(each)] if has_jobs else []),
@@ -85,6 +85,11 @@ def state_and_next_step(server: ServerView, key: str) -> str:
     return f"server {name} is {state}. See `jetbridge list`"
 
 
+def _gpus(server: ServerView) -> str:
+    gpus = guest_state.gpus_with_cuda(server, own_servers.gpus_of(server))
+    return f"{gpus}, borrowed" if gpus and server["is_borrowing"] else gpus
+
+
 def _job_state(server: ServerView) -> str | None:
     job = server["job"]
     if not job:
@@ -96,6 +101,8 @@ def _about_gpus(server: ServerView) -> str:
     has_lost_card = server["sentence"] is not None and server["sentence"]["code"] == "unavailable.lost_card"
     if server["state"] == "stopped" and not has_lost_card and (gpus := own_servers.gpus_of(server)):
         return f"It still holds its {cell(gpus)}. `{own_servers.command_for('stop', server['name'])}` gives that back."
+    if server["is_borrowing"]:
+        return "Its turn is borrowed, and ends when others need the GPUs."
     if server["footprint"] == "without_gpus" and server["vm_state"] == "active":
         return "It runs without its GPUs. After a stop, a start gets them again."
     return ""

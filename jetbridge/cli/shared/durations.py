@@ -39,11 +39,11 @@ def check(duration: str | None) -> None:
 
 
 def tell_of_shorter_turn(client: Client, uuid: str) -> None:
-    """Give the request a moment to reach the queue, and say which duration would start it now."""
+    """Give the request a moment to reach the queue, and say what would start it now."""
     with suppress(CliError):  # the request is accepted in any case
         for server in watch.polls(lambda: client.servers.show(uuid), QUEUEING_SECONDS):
             sentence = server["sentence"]
-            if sentence and sentence["remedy"] == "state_duration":
+            if sentence and sentence["remedy"] in ("state_duration", "resume"):
                 watch.tell(said(sentence))
             has_devices = server["footprint"] == "full" and server["vm_state"] != SHELVED
             if sentence or server["task_state"] is None or has_devices:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from jetbridge.cli.shared.failures import FAILURE, CliError
 from jetbridge.cli.shared.output import cell
 from jetbridge.cli.shared.times import local_time, with_local_times
+from jetbridge.sentences import Sentence
 from jetbridge.sentences.prose import unclosed
 
 if TYPE_CHECKING:
@@ -24,16 +25,24 @@ def said(sentence: SentenceView | None, *, advice: bool = True) -> str:
         text += f" {unclosed(sentence['advice'])}: `{sentence['command']}`"
     elif advice and sentence["advice"]:
         text += f" {sentence['advice']}"
-    return cell(text)
+    return cell(text + _way_to_borrow(sentence) if advice else text)
+
+
+def _way_to_borrow(sentence: SentenceView) -> str:
+    """A sentence has one command, but a job that could state a duration may also be able to borrow."""
+    if sentence["remedy"] != "state_duration" or "would_borrow" not in sentence["fields"]:
+        return ""
+    command = Sentence(sentence["code"], {**sentence["fields"], "remedy": "resume"}).command
+    return f". To borrow: `{command}`" if command else ""
 
 
 def while_waiting(sentence: SentenceView) -> tuple[object, str]:
-    """Return what identifies a waiting request's state, and its text. Only the advice to state a duration is news.
+    """Return what identifies a waiting request's state, and its text. Only the advice that starts it now is news.
 
     The expected start and the offered duration move too often to count as another state.
     """
-    has_offer = sentence["remedy"] == "state_duration"
-    return (sentence["code"], sentence["fields"].get("position"), has_offer), said(sentence, advice=has_offer)
+    offers = sentence["remedy"] == "state_duration", "would_borrow" in sentence["fields"]
+    return (sentence["code"], sentence["fields"].get("position"), offers), said(sentence, advice=any(offers))
 
 
 def refusal(detail: str, sentence: SentenceView | None, code: int = FAILURE) -> CliError:

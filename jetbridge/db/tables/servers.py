@@ -62,6 +62,9 @@ instances = Table(
     Column("time_limit_seconds", Integer),
     Column("stated_seconds", Integer),  # the duration of its present or requested turn
     Column("visit", short_text(16)),  # set while it is stopped, and its guest runs for a fetch
+    Column("loan_asked_at", moment()),  # its turn is borrowed, for a request of this age
+    Column("loan_protected_at", moment()),
+    Column("booted_with", short_text(16)),
     Column("detached_volumes", long_text()),  # JSON: detached while the host was down; the guest may still have them
     Column("recipe_report", long_text()),  # JSON: what the guest has said about its recipes since its last start
     Column("job", long_text()),  # JSON: the state of its latest job

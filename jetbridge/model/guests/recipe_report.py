@@ -57,6 +57,11 @@ class RecipeReport:
         """Whether a full disk has ended cloud-init, so that this boot runs neither recipes nor a job."""
         return self.results.get(BOOT) == "failed"
 
+    @property
+    def has_finished(self) -> bool:
+        """Whether cloud-init and every recipe have ended."""
+        return self.results.get(BOOT) == "done" and not any(code in UNFINISHED for code in self.results.values())
+
     def is_awaited(self, now: datetime) -> bool:
         """Return whether the guest is expected to send another line soon."""
         if not self.results:

@@ -178,6 +178,7 @@ class ServerJob:
     ran_before: bool = False  # in an earlier turn
     interrupted_by: str | None = None  # the cause that ended the previous turn
     host_boot_id: str | None = None  # when this turn began
+    is_borrowing: bool = False  # this turn ends when someone else needs the GPUs
 
     @property
     def run_id(self) -> str:

@@ -5,13 +5,18 @@ from __future__ import annotations
 from dataclasses import replace
 
 from jetbridge import limits
-from jetbridge.model.jobs.job import PLANNED_ENDS, JobState, ServerJob
+from jetbridge.model.jobs.job import PLANNED_ENDS, Cause, JobState, ServerJob
 
 
 def will_resume(job: ServerJob) -> bool:
     """Return whether a job that has lost its turn is queued again, once its server has been released."""
     is_interrupted = job.is_open and job.is_unfinished and job.cause in PLANNED_ENDS
-    return job.resume and is_interrupted and job.attempts < limits.JOB_ATTEMPTS.maximum
+    return job.resume and is_interrupted and (_gave_back_loan(job) or job.attempts < limits.JOB_ATTEMPTS.maximum)
+
+
+def _gave_back_loan(job: ServerJob) -> bool:
+    """Such a turn uses no attempt."""
+    return job.is_borrowing and job.cause == Cause.PREEMPTION
 
 
 def resumed(job: ServerJob, request_id: str) -> ServerJob:
@@ -21,7 +26,7 @@ def resumed(job: ServerJob, request_id: str) -> ServerJob:
         request_id=request_id,
         state=JobState.QUEUED,
         turn=job.turn + 1,
-        attempts=job.attempts + 1,
+        attempts=job.attempts if _gave_back_loan(job) else job.attempts + 1,
         ran_before=job.started_at is not None,
         interrupted_by=job.cause,
         cause=None,
@@ -29,6 +34,7 @@ def resumed(job: ServerJob, request_id: str) -> ServerJob:
         through_ssh=False,
         turn_seconds=None,
         host_boot_id=None,
+        is_borrowing=False,
     )
 
 

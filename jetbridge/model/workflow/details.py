@@ -104,6 +104,8 @@ class Details:
     parent: int | None = None  # the operation to wake when this one ends or waits for the user
     waited: bool = False  # it has been in the queue
     preempted: bool = False  # its server gave up its devices for another request
+    asked_at: str | None = None  # of a borrower's earlier request, whose place it takes. ISO 8601, like the next
+    protected_at: str | None = None
     grace_seconds: float | None = None  # replaces the guest's shutdown timeout
     volume: str | None = None  # the UUID of the block device that is being attached, detached or extended
     volume_gb: int = 0

@@ -14,7 +14,7 @@ from functools import partial
 from math import inf
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import choices, operations, queue, queue_inputs, request_specs, reservation_members
+from jetbridge.db import choices, loans, operations, queue, queue_inputs, request_specs, reservation_members
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -34,6 +34,7 @@ from jetbridge.scheduler.queue.shapes import shape_key
 from jetbridge.scheduler.queue.view import QueueView
 from jetbridge.scheduler.select import PROMISED, Outcome
 from jetbridge.sentences.message import own
+from jetbridge.steps.loans import in_old_place
 
 MAX_ATTEMPTS = 10
 """Each failed attempt means that another request was admitted to the chosen host first."""
@@ -68,7 +69,7 @@ class Admissions:
     def guard(self, specs: Sequence[RequestSpec], excluded: Collection[str] = ()) -> Guard | None:
         """Return the promises and the preemptible servers that a query must see, or None if there are none."""
         with self.database.read() as conn:
-            if not (self.has_promises(conn) or queue_inputs.any_preemptible_flavor(conn) or _has_visits(conn)):
+            if not (self.has_promises(conn) or queue_inputs.any_preemptible(conn) or _has_visits(conn)):
                 return None
         return Guard(self.reader.read(specs, excluded), specs)
 
@@ -119,6 +120,7 @@ class Admissions:
             key, may_preempt = shape_key(conn, spec, excluded), _may_preempt(conn)
         turnover = timedelta(seconds=self.settings.queue_grace_seconds + self.settings.queue_cleaning_seconds)
         entry = Entry(spec.instance_uuid, operation.id, spec.project_id, key, operation.created_at)
+        entry = in_old_place(entry, operation.fields)
         if earlier is not None and earlier.since is not None and self._has_just_moved(earlier, spec, operation):
             # It has had its turn, and comes first on the host that now has its disks.
             expires = earlier.expires_at and max(earlier.expires_at, now + turnover + HAND_OVER_MARGIN)
@@ -227,7 +229,7 @@ def _may_preempt(conn: Connection) -> bool:
 
     They can outlive their flavor, so always look while a promise exists.
     """
-    return queue_inputs.any_preemptible_flavor(conn) or queue.has_promises(conn, utcnow()) or _has_visits(conn)
+    return queue_inputs.any_preemptible(conn) or queue.has_promises(conn, utcnow()) or _has_visits(conn)
 
 
 def _has_visits(conn: Connection) -> bool:
@@ -262,8 +264,10 @@ def _store(conn: Connection, request: Request, selections: Sequence[Selection], 
             expires = _expiry(operation, spec) if _patience(operation, spec) else utcnow()
             entry = entry._replace(since=operation.created_at, expires_at=expires)
         queue.save(conn, entry, spec, excluded)
-        if not WORKFLOWS[operation.kind].is_migration:  # a move does not change the server's reservation
+        if not WORKFLOWS[operation.kind].is_migration:  # a move does not change the server's reservation, or its loan
             reservation_members.enter(conn, uuid, reservation, utcnow())
+            if entry.since is not None:  # it may have been granted a loan that it could not use
+                loans.end(conn, uuid)
 
 
 def _expiry(operation: Operation, spec: RequestSpec) -> datetime | None:

@@ -59,6 +59,8 @@ def queue_positions(view: QueueView) -> list[replies.QueuePlace]:
             found["kept"] = {"host": wait.host, "in_the_way": list(wait.in_the_way)}
         if wait.starts_with:
             found["starts_with"] = wait.starts_with
+        if wait.would_borrow:
+            found["would_borrow"] = True
         if wait.unused:
             found["unused_reservations"] = list(wait.unused)
         return found

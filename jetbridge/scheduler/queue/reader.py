@@ -13,7 +13,16 @@ from datetime import datetime, timedelta
 from typing import TypeVar
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import mobility, operations, queue, queue_inputs, request_specs, reservation_members, reservations
+from jetbridge.db import (
+    loans,
+    mobility,
+    operations,
+    queue,
+    queue_inputs,
+    request_specs,
+    reservation_members,
+    reservations,
+)
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -280,6 +289,7 @@ class StateReader:
             queue_inputs.in_operation(conn, RELEASING_OPERATIONS),
             self._copy_seconds(conn, movable, now),
             queue_inputs.limits(conn, list(requests)),
+            loans.candidates(conn, [uuid for uuid in requests if uuid in on_hosts]),
         )
 
     def _update_hosts(self, conn: Connection, fleet: Fleet) -> None:

@@ -15,7 +15,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from jetbridge.config.settings import Settings
-from jetbridge.db import clock, queue, reservation_members, reservations, servers
+from jetbridge.db import clock, loans, queue, reservation_members, reservations, servers
 from jetbridge.db.clock import utcnow
 from jetbridge.db.connection import Connection
 from jetbridge.db.engine import Database
@@ -26,6 +26,7 @@ from jetbridge.model.time_limit import format_duration
 from jetbridge.model.timeouts import pinning_seconds
 from jetbridge.model.visit import VisitEnd
 from jetbridge.queueing import policy
+from jetbridge.queueing.decisions import Plan, Start
 from jetbridge.queueing.idle import idle_victims
 from jetbridge.queueing.state import REVIEW_SECONDS
 from jetbridge.rpc.bus import Bus
@@ -103,7 +104,7 @@ class QueueService:
         due = any(each.compute_node_id or is_overdue(each, now) for each in parked) or _stranded(view)
         times = [plan.review_at, *(each.expires_at for each in parked)]
         self._review_at = min([self._review_at, *(time for time in times if time is not None and time > now)])
-        if due or plan.starts or plan.preemptions or plan.protect or idle_victims(view.state):
+        if due or _has_effect(plan) or idle_victims(view.state):
             self._review_at = min(
                 self._review_at, now + timedelta(seconds=1)
             )  # a server to preempt may be busy, so retry soon
@@ -120,15 +121,7 @@ class QueueService:
         for entry in _stranded(view):  # as after any lost claim, it rolls back and searches all hosts again
             error = ClaimLost(reason="the devices of the server's new host became unavailable during the copy.")
             changed.append(waiting.give_up(conn, entry.instance_uuid, entry.operation_id, error))
-        for start in plan.starts:
-            entry = view.entries[start.server]
-            queue.grant(conn, start.server, view.models[start.host].state.compute_node_id, now)
-            if start.server not in view.servers.running:  # a move does not change the server's reservation
-                reservation_members.enter(conn, start.server, start.reservation, now)
-            logger.info(
-                "Server %s leaves the queue for host %s", start.server, start.host, extra={"server": start.server}
-            )
-            changed.append(waiting.resume(conn, start.server, entry.operation_id))
+        changed += _grant_turns(conn, view, plan)
         for server in plan.protect:
             queue.protect(conn, server, now)
         stops: dict[str, Sequence[Operation | None]] = {
@@ -178,6 +171,30 @@ def _end_visits_in_the_way(conn: Connection, view: QueueView, entry: Entry) -> l
     if visited:
         queue.grant(conn, entry.instance_uuid, entry.compute_node_id, now)
     return [visits.end_of_server(conn, uuid, VisitEnd.ROOM) for uuid in visited]
+
+
+def _has_effect(plan: Plan) -> bool:
+    return bool(plan.starts or plan.loans or plan.preemptions or plan.protect)
+
+
+def _grant_turns(conn: Connection, view: QueueView, plan: Plan) -> list[Operation | None]:
+    for start in plan.starts:
+        if view.servers.has_loan(start.server) and start.server not in view.servers.running:  # one that it never used
+            loans.end(conn, start.server)
+    for loan in plan.loans:
+        entry = view.entries[loan.server]
+        loans.begin(conn, entry._replace(protected_at=view.state.now) if loan.server in plan.protect else entry)
+        logger.info("Server %s borrows idle devices", loan.server, extra={"server": loan.server})
+    return [_grant(conn, view, start) for start in (*plan.starts, *plan.loans)]
+
+
+def _grant(conn: Connection, view: QueueView, start: Start) -> Operation | None:
+    server, now = start.server, view.state.now
+    queue.grant(conn, server, view.models[start.host].state.compute_node_id, now)
+    if server not in view.servers.running:  # a move does not change the server's reservation
+        reservation_members.enter(conn, server, start.reservation, now)
+    logger.info("Server %s leaves the queue for host %s", server, start.host, extra={"server": server})
+    return waiting.resume(conn, server, view.entries[server].operation_id)
 
 
 def _end_if_overdue(conn: Connection, entry: Entry, now: datetime) -> Operation | None:

@@ -11,9 +11,11 @@ from datetime import datetime, timedelta
 from math import inf
 from typing import NamedTuple
 
+from jetbridge.db.loans import Candidate
 from jetbridge.db.queue import Entry
 from jetbridge.db.queue_inputs import Limits
 from jetbridge.db.reservation_members import Membership
+from jetbridge.model.boot_devices import boot_devices
 from jetbridge.model.claim import Claim, Role
 from jetbridge.model.flavor import Flavor
 from jetbridge.model.footprint import releases_on_stop
@@ -39,6 +41,7 @@ class RequestKind(NamedTuple):
     spec: RequestSpec
     template: Request
     refusal: str | None
+    boot_devices: str
     excluded: Collection[str] = ()  # the hosts on which the request has failed
 
     @classmethod
@@ -62,7 +65,7 @@ class RequestKind(NamedTuple):
             without_gpus=spec.starts_without_gpus,
             unplaced_members=unplaced,
         )
-        return cls(spec, template, refusal)
+        return cls(spec, template, refusal, boot_devices(flavor))
 
     @property
     def shape(self) -> Shape:
@@ -75,7 +78,7 @@ class Servers:
 
     ``running`` hold their flavor's resources, so that a request for one is a move. ``leaving`` has the kind and the start
     of an operation that frees a server's devices. ``copy_seconds`` is by host, for the servers that a start may move.
-    ``limits`` are those of the servers that have a request.
+    ``limits`` are those of the servers that have a request, and ``candidates`` those among them that have a job.
     """
 
     now: datetime
@@ -85,6 +88,7 @@ class Servers:
     leaving: Mapping[str, tuple[str, datetime]]
     copy_seconds: Mapping[str, Mapping[str, float]]
     limits: Mapping[str, Limits]
+    candidates: Mapping[str, Candidate]
 
     def asked(self, kind: RequestKind, spec: RequestSpec) -> Request:
         """Return a request that does not wait. That of a dry run brings its own duration."""
@@ -106,7 +110,18 @@ class Servers:
             request = request._replace(reservation=member.chain[0])
         elif server in self.running:  # a move enters no reservation
             request = request._replace(flavor=None)
-        return self._with_limits(request, kind.spec)
+        return self._with_job(self._with_limits(request, kind.spec), kind)
+
+    def _with_job(self, request: Request, kind: RequestKind) -> Request:
+        candidate, spec = self.candidates.get(request.server), kind.spec
+        if candidate is None or spec.home is None or spec.footprint is not Footprint.FULL:
+            return request
+        can_borrow = candidate.booted_with == kind.boot_devices and not candidate.is_visited  # a loan would end a fetch
+        return request._replace(can_borrow=can_borrow, resumes=candidate.resumes)
+
+    def has_loan(self, server: str) -> bool:
+        """Return whether a server with a request was lent its turn."""
+        return server in self.candidates and self.candidates[server].has_loan
 
     def _with_limits(self, request: Request, spec: RequestSpec) -> Request:
         """Add the limits that the server has besides its flavor's. They apply only while it has its whole flavor."""
@@ -138,7 +153,7 @@ class Servers:
         deadlines = [timer.deadline(each) if timer else None for each in flavors]
         ends = None if None in deadlines else max(filter(None, deadlines))
         member = self.members.get(uuid) if claim.spec.omitted is None else None
-        preemptible = all(map(is_preemptible, flavors))
+        preemptible = _gives_way(claim, flavors)
         is_released_at_end = releases_on_stop(flavor) or _is_released_by(timer)
         keeps_disk = claim.role is not Role.OUTGOING and (is_released_at_end or preemptible or member is not None)
         if uuid in self.leaving:
@@ -159,6 +174,7 @@ class Servers:
             spare=claim.role is not Role.CURRENT,
             owner=(claim.server.project_id, claim.server.user_id),
             stated=_is_only_stated(timer, flavor),
+            borrows=claim.server.borrows,
         )
 
     def promised_holder(self, kind: RequestKind, entry: Entry, host: str) -> Holder | None:
@@ -167,6 +183,8 @@ class Servers:
         request, member = self.request(kind, server), self.members.get(server) if kind.spec.omitted is None else None
         if (demand := kind.shape.demands.get(host)) is None:
             return None
+        if borrows := self.has_loan(server):
+            request = request._replace(preemptible=True)
         seconds = request.length + max(request.delay_on(host) - copied, 0)
         return Holder(
             server,
@@ -183,7 +201,12 @@ class Servers:
             copying=request.moves_to(host),
             owner=(entry.project_id, entry.user_id),
             stated=request.is_only_stated,
+            borrows=borrows,
         )
+
+
+def _gives_way(claim: Claim, flavors: Sequence[Flavor]) -> bool:
+    return claim.server.borrows or all(map(is_preemptible, flavors))
 
 
 def _is_released_by(timer: Timer | None) -> bool:

@@ -54,6 +54,7 @@ type Server = Named & {
   "jetbridge:footprint"?: "without_gpus" | "disks_only";
   "jetbridge:time_limit_seconds"?: number;
   "jetbridge:duration_seconds"?: number;
+  "jetbridge:borrowing"?: true;
   fault?: { message: string; details?: string };
   flavor: { original_name: string; vcpus: number; ram: number; disk: number; extra_specs?: Record<string, string> };
   addresses: Record<string, { addr: string; "OS-EXT-IPS:type": string }[]>;

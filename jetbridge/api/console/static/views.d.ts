@@ -2148,6 +2148,7 @@ type ServerDetail = {
   fault: string | null;
   footprint: "full" | "without_gpus" | "disks_only";
   is_visited: boolean;
+  is_borrowing: boolean;
   hardware_version: number;
   progress: number;
   rescue_image_id: string | null;
@@ -2319,6 +2320,7 @@ type ServerView = {
   fault: string | null;
   footprint: "full" | "without_gpus" | "disks_only";
   is_visited: boolean;
+  is_borrowing: boolean;
   hardware_version: number;
   progress: number;
   rescue_image_id: string | null;
@@ -2551,6 +2553,7 @@ type TimelineTurn = {
   in_reservation: boolean;
   is_stranded: boolean;
   is_preemptible: boolean;
+  is_borrowed: boolean;
 };
 
 type TimelineView = {

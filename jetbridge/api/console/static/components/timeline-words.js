@@ -51,10 +51,10 @@ export function person(party) {
 export const serverName = (party) => (party?.id ? link(party.name, ["servers", party.id]) : (party?.name ?? OTHERS));
 
 /** @param {TimelineTurn} turn @param {string} now */
-function turnEnd({ end, in_reservation, is_stranded, is_preemptible }, now) {
+function turnEnd({ end, in_reservation, is_stranded, is_preemptible, is_borrowed }, now) {
   if (is_stranded) return "out of service";
   const until = end && [in_reservation ? "reserved until " : "until ", clock(end, now)];
-  return is_preemptible ? joined([until, GIVES_WAY]) : until || "no time limit";
+  return is_preemptible ? joined([is_borrowed && "borrowed", until, GIVES_WAY]) : until || "no time limit";
 }
 
 /** @param {TimelineTurn} turn @param {string} now */

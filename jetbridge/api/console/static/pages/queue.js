@@ -49,7 +49,7 @@ function queueTable(queue) {
     entry.sentence
       ? [
           happened(entry.sentence),
-          entry.sentence.remedy === "state_duration" && hint(entry.sentence.advice),
+          ["state_duration", "resume"].includes(entry.sentence.remedy ?? "") && hint(entry.sentence.advice),
           detail([reasonOf(entry)]),
         ]
       : reasonOf(entry),

@@ -144,6 +144,7 @@ function overview(server, signal, extras) {
     Duration: runningDurationButton(server),
     "Idle limit": flavor.extra_specs?.["jetbridge:idle_limit"],
     Preemptible: isPreemptible(server) && "It is stopped when others need its GPUs",
+    "Borrowed turn": server["jetbridge:borrowing"] && "It ends when others need the GPUs",
     Created: near(server.created, { exact: true }),
     "Last backup": lastBackup(server, signal),
   });

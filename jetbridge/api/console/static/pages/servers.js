@@ -138,6 +138,7 @@ function turnHints(server, waiting, turn) {
     turn?.deadline && hint("Stops ", soon(turn.deadline)),
     withoutGpus(server) && hint(withoutGpus(server)),
     isPreemptible(server) && hint("Preemptible"),
+    server["jetbridge:borrowing"] && hint("Borrowed turn"),
   ];
 }
 
