@@ -95,8 +95,12 @@ _MEANWHILE: tuple[Callable[[Scene, Server, str], None], ...] = (
 def a_member_fetches(scene: Scene) -> None:
     """The server ends as it was, unless another request has changed it."""
     facts = scene.facts()
-    stopped = [server for server in facts.servers.values() if server.vm_state == "stopped"]
-    if not stopped or not scene.properties.calm or not all(host.up for host in facts.hosts.values()):
+    if not scene.properties.calm or not all(host.up for host in facts.hosts.values()):
+        return
+    if running := [server for server in facts.servers.values() if server.vm_state == "active"]:
+        scene.attempt(scene.random.choice(running), "stop")
+        facts = scene.facts()
+    if not (stopped := [server for server in facts.servers.values() if server.vm_state == "stopped"]):
         return
     server = scene.random.choice([server for server in stopped if server.uuid in facts.waiting] or stopped)
     scene.members.jobs.forget_released()
