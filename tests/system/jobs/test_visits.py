@@ -113,9 +113,7 @@ def test_a_request_for_four_gpus_goes_on_collecting_cards_during_a_visit(site, r
     site.ok("POST", f"/servers/{server}/action", {"os-start": None}, "ana")
     site.wait_queued(server)
     site.cloud.advance(hours=1)
-    site.remove(holders.pop())
-    holders.insert(0, site.run(small, "ali"))  # a large request is overtaken once
-    rival = site.join(small, "ali")
+    rival = site.join(small, "bo")  # he has used more, so he comes second
     site.remove(holders.pop())
     expected = parse_time(site.wait_queued(server)["expected_start"])
     lease = site.visit(server)
