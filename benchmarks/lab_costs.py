@@ -5,7 +5,7 @@
 
 Both labs run at once, and the runs alternate. A route's figure is the CPU time of the service and Placement, and a
 command's also has the command's own. Each is the least of its runs, because the periodic work only adds to it.
-"After a change" follows a new deadline, so the queue's forecast is made anew. ``ratio`` is the large lab's figure
+"After a change" follows an earlier deadline, so the queue's forecast is made anew. ``ratio`` is the large lab's figure
 divided by the small one's. A member's project has about the same size in both labs, and an admin sees everything.
 """
 
@@ -22,8 +22,8 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
+from datetime import UTC, datetime, timedelta
 from functools import partial
-from itertools import count
 from pathlib import Path
 from typing import NamedTuple
 
@@ -75,8 +75,6 @@ COMMANDS = {
     ADMIN: ("list", "servers", "queue", "who", "usage", "status", "hosts", "devices", "user list", "flavor list"),
 }
 
-_minutes = count(1)
-
 
 class Case(NamedTuple):
     """``measure`` takes a lab and the values for the placeholders, and returns CPU seconds."""
@@ -103,8 +101,9 @@ def route_seconds(path: str, user: str, lab: Lab, values: dict[str, str]) -> flo
 
 
 def seconds_after_a_change(path: str, lab: Lab, values: dict[str, str]) -> float:
-    limit = f"{2 * 24 * 60 + next(_minutes)}m"
-    lab.send("PUT", f"{OURS}/servers/{values['job']}/deadline", {"limit": limit})
+    deadline = f"{OURS}/servers/{values['job']}/deadline"
+    left = datetime.fromisoformat(lab.send("GET", deadline)["deadline"]) - datetime.now(UTC)
+    lab.send("PUT", deadline, {"limit": f"{left // timedelta(minutes=1) - 1}m"})
     time.sleep(MIN_AGE.total_seconds())
     return route_seconds(path, MEMBER, lab, values)
 
