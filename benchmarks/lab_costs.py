@@ -70,7 +70,7 @@ AFTER_A_CHANGE = (f"{OURS}/servers/{{stopped}}/allowed-actions", f"{OURS}/capaci
 COMMANDS = {
     MEMBER: (
         *("list", "queue", "capacity", "who", "usage", "notices", "quota show", "reservation list", "deadline"),
-        *("explain {waiting}", "logs {job}", "load {job}"),
+        *("explain {waiting}", "load {job}"),
     ),
     ADMIN: ("list", "servers", "queue", "who", "usage", "status", "hosts", "devices", "user list", "flavor list"),
 }

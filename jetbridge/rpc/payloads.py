@@ -45,7 +45,7 @@ class PlanDrain(RequestSpecs):
     host: str
 
 
-class DryRunRequest(TypedDict):
+class DryRunRequest(QueueQuestion):
     spec: Any
     count: int
     name_hosts: bool
@@ -282,7 +282,7 @@ METHODS: Mapping[str, Mapping[str, Method]] = {
         "try_remedies": Method(TryRemedies, replies.Remedies, (2, 0)),
         "find_shortages": Method(FindShortages, replies.Shortages, (1, 1)),
         "find_free_devices": Method(QueueQuestion, replies.FreeDevicesBesideWaiters),
-        "dry_run": Method(DryRunRequest, replies.DryRun),
+        "dry_run": Method(DryRunRequest, replies.DryRun, (1, 1)),
         "plan_drain": Method(PlanDrain, replies.DrainPlan),
         "count_capacity": Method(CountServers, replies.Capacity, (1, 1)),
         "check_image": Method(CheckImage, replies.ImageRefusals),

@@ -70,7 +70,7 @@ def dry_run(
     stated = stated_seconds(duration, found)
     requested_wait(found, wait, call.services.settings.queue_max_wait_hours)
     found, hints = _with_storage(call, found, count, disk_gb, share)
-    result = try_schedule(call, found, image_id, count, zone, stated, hints)
+    result = try_schedule(call, found, image_id, count, zone, stated, hints, only_shown=True)
     error = next((each["cause"] for each in result["findings"] if each["severity"] == ERROR), None)
     summary = f"Does not fit: {error}." if error else f"{counted(count, 'server')} of {found.name} would fit now."
     sentence = _obstacle(call, found, image_id, zone, count, result, stated, hints) if error else None
@@ -197,6 +197,8 @@ def try_schedule(
     zone: str | None,
     stated: int | None = None,
     hints: Hints | None = None,
+    *,
+    only_shown: bool = False,
 ) -> DryRunOutcome:
     try:
         spec = _request(call, flavor, image_id)
@@ -210,6 +212,7 @@ def try_schedule(
         "spec": request_specs.to_json(replace(spec, availability_zone=zone, stated_seconds=stated, hints=hints or {})),
         "count": count,
         "name_hosts": call.allowed("jetbridge:servers:show:host"),
+        "shared": only_shown,
     }
     result = call.services.bus.call(call.context, "scheduler", "dry_run", payload, source="api")
     return {
