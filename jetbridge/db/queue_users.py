@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime
 
 from jetbridge.db import jobs, operations, queue, servers
 from jetbridge.db.connection import Connection
 from jetbridge.errors import WaitEnded
 from jetbridge.model.eviction import Eviction
-from jetbridge.model.jobs.job import Cause
+from jetbridge.model.jobs.job import Cause, JobState, cut_short
 from jetbridge.model.server import Server
 from jetbridge.model.workflow import storing
 from jetbridge.sentences.message import own
@@ -20,8 +21,7 @@ def cancel_requests(
     """End the waits now, and record why. The scheduler's next pass then fails the operations."""
     queue.lock(conn)
     for uuid in jobs.servers_with_open_jobs(conn, user_id, project_id):
-        if job := servers.get(conn, uuid, deleted_too=True).job:
-            jobs.end_following(conn, uuid, job, Cause.ACCESS_ENDED)
+        _end_list(conn, servers.get(conn, uuid, deleted_too=True), now)
     cause = "its user's access has ended" if has_expired else "its user was removed from the project"
     error = WaitEnded(reason=own(f"it was cancelled, because {cause}."))
     failure = storing(error=error.message, error_code=error.code, fault_code=error.http_status, cancelled=True)
@@ -38,3 +38,13 @@ def cancel_requests(
 def _waits_for(server: Server, caller: str) -> str:
     """Return the user for whom a request waits. The service itself puts a preempted server back into the queue."""
     return (server.asker_id or server.user_id) if caller == Eviction.PREEMPTION else caller
+
+
+def _end_list(conn: Connection, server: Server, now: datetime) -> None:
+    """End all jobs but one that the guest has. A queued one's start may not have reached the queue yet."""
+    if server.job is None:
+        return
+    job = jobs.end_following(conn, server.uuid, server.job, Cause.ACCESS_ENDED)
+    if job.state is JobState.QUEUED:
+        ended = cut_short(job, Cause.ACCESS_ENDED, now)
+        jobs.save(conn, server.uuid, replace(ended, is_open=server.task_state is not None))

@@ -1,6 +1,7 @@
 """Helpers for tests of jobs. A simulated guest runs ``sleep`` until it stops, and its host's journal has each run."""
 
 import base64
+import gzip
 import json
 from collections import Counter
 
@@ -10,11 +11,18 @@ from tests.system.support import recipes
 from tests.system.support.moves import Guest
 from tests.system.support.notices import Notices
 
+EMPTY_ARCHIVE = base64.b64encode(gzip.compress(bytes(1024), mtime=0)).decode()
+
 
 def runs(cloud):
     """Count, by job ID, the guests that have booted with the job on their drive."""
-    lines = (line for path in cloud.state.glob("sim/*/journal.jsonl") for line in path.read_text().splitlines())
+    lines = (line for path in sorted(cloud.state.glob("sim/*/journal.jsonl")) for line in path.read_text().splitlines())
     return Counter(json.loads(line)["job"] for line in lines if '"run-job"' in line and line.endswith("}"))
+
+
+def split_run(run):
+    """Return the job's ID and the turn. From the second turn on, a guest gets both."""
+    return run[:36], int(run[37:] or 1)
 
 
 def job_path(server):
@@ -95,6 +103,15 @@ class Jobs(Notices):
         """Return each job's state and cause, by number."""
         listed = self.ok("GET", f"{job_path(server)}s", user=user)["jobs"]
         return [(job["state"], job["cause"]) for job in listed]
+
+    def boots(self, server):
+        """Return the number and the turn of each job with which the server has booted, host by host."""
+        numbers = {job["id"]: job["number"] for job in self.ok("GET", f"{job_path(server)}s", user="ali")["jobs"]}
+        booted = (split_run(run) for run in runs(self.cloud).elements())
+        return [(numbers[job_id], turn) for job_id, turn in booted if job_id in numbers]
+
+    def remove_user(self, name):
+        self.ok("DELETE", f"/jetbridge/v1/users/{name}")
 
     def until_current(self, server, number, state, turn=1):
         def is_there():
