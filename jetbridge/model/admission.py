@@ -245,7 +245,8 @@ def _job_objections(action: Action, facts: Facts, caller: Caller) -> Iterator[Re
 
 
 def _list_objections(server: Server) -> Iterator[Refusal]:
-    assert server.job is not None
+    if server.job is None or not server.job.is_open:
+        return
     if server.job.keep:
         yield refusals.JOB_KEEPS.of()
     if server.task_state is TaskState.SHELVING:
@@ -305,6 +306,8 @@ def _unmet(condition: Condition, unmet: str) -> Refusal:
             return refusals.UNMET.of(unmet=unmet, code="refused.not_released", helped_by=["release", "stop"])
         case conditions.lacks_gpus:
             return refusals.UNMET.of(unmet=unmet, code="refused.not_released", helped_by=["release"])
+        case conditions.has_job:
+            return refusals.UNMET.of(unmet=unmet, code="refused.no_job")
         case conditions.has_no_ephemeral_disk:
             return refusals.EPHEMERAL_DISK.of(unmet=unmet, helped_by=["release", "stop"])
     return refusals.UNMET.of(unmet=unmet)

@@ -116,6 +116,10 @@ def is_not_released(server: Server) -> str | None:
     return "is released already." if server.is_released else None
 
 
+def has_job(server: Server) -> str | None:
+    return None if server.has_open_job else "has no job that waits or runs."
+
+
 def has_old_hardware(server: Server) -> str | None:
     return None if server.hardware_version < LATEST else "has the latest hardware version."
 

@@ -202,6 +202,7 @@ _REFUSALS = {
     "refused.job_owner": Words("Only the server's owner can run a job on it. Use a server of your own"),
     "refused.has_job": Words("The server has a job. Wait for its end, because a stop cancels the job"),
     "refused.job_keeps": Words("The server's job keeps it running, so no job can wait behind it. Wait for its end"),
+    "refused.no_job": Words("The server has no job that waits or runs"),
     "refused.list_full": Words(
         "The server has {limit} jobs that wait or run, which is the limit. Wait for the end of one"
     ),

@@ -226,10 +226,15 @@ def _append(call: Call, conn: Connection, server: Server, body: Submission, cont
     _admit_to_list(call, conn, server, body)
     if body.replace and will_resume(server.job):
         raise Conflict(f"The job of server {server.display_name} is between two turns. Retry in a few seconds.")
-    if server.job.following + 1 >= (limit := limits.JOBS.maximum):
+    require_room_in_list(server)
+    return jobs.append(conn, call.context, server, content)
+
+
+def require_room_in_list(server: Server) -> None:
+    limit = limits.JOBS.maximum
+    if server.job is not None and server.job.following + 1 >= limit:
         error = Conflict(f"Server {server.display_name} has {limit} jobs that wait or run. Wait for the end of one.")
         raise error.with_sentence("refused.list_full", limit=limit)
-    return jobs.append(conn, call.context, server, content)
 
 
 def _take_place(call: Call, conn: Connection, uuid: str, body: Submission, content: JobContent) -> ServerJob | None:

@@ -61,6 +61,7 @@ CHECKS: Mapping[str, Check] = {
     "start": _check_start,
     "start-without-gpus": _check_start,
     "run-job": lambda call, server, name: server_jobs.check(call, server),
+    "add-job": lambda call, server, name: server_jobs.require_room_in_list(server),
     "hard-reboot": _check_start,
     "snapshot": lambda call, server, name: check_snapshot(call, server),
     "export": lambda call, server, name: check_export(call, server),

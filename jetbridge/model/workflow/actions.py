@@ -84,6 +84,7 @@ def _start_for_job(server: Server) -> Action | None:
 
 
 _RUN_JOB = replace(_starts("start", rule=_JOB_RULE, host=Host.UP), runs_job=True, instead=_start_for_job)
+_ADD_JOB = Action(replace(AT_ANY_TIME, rule=_JOB_RULE, helps=needs.has_job), states.ADD_JOB, runs_job=True)
 _RELEASE = _starts(STOP_AND_RELEASE, conditions=(needs.has_run, needs.has_host, needs.is_not_running))
 _RELEASING_STOP = Action(replace(POWER["stop"].needs, overlap=Overlap.NONE), states.STOP, STOP_AND_RELEASE)
 _STOP = _where(
@@ -134,6 +135,7 @@ ACTIONS: Mapping[str, Action] = {
     "start": _offer(_START, "os-start", "jetbridge:start", "jetbridge:startOnHost", asks_to_wait=True),
     "start-without-gpus": _offer(_START_WITHOUT_GPUS, "jetbridge:startWithoutGpus", asks_to_wait=True),
     RUN_JOB: _offer(_RUN_JOB),
+    ADD_JOB: _offer(_ADD_JOB),
     "cancel": _offer(Action(replace(AT_ANY_TIME, rule="jetbridge:queue:cancel"), cancels=True)),
     "release": _offer(_RELEASE, "jetbridge:release"),
     "stop": _offer(_STOP, "os-stop"),
@@ -172,7 +174,6 @@ ACTIONS: Mapping[str, Action] = {
     SET_DURATION: Action(replace(AT_ANY_TIME, rule="jetbridge:servers:duration")),
     RUN_JOB_THROUGH_SSH: Action(Needs(rule=_JOB_RULE), states.RUN_JOB_THROUGH_SSH, runs_job=True),
     RUN_JOB_AND_KEEP: Action(Needs(rule=_JOB_RULE), states.RUN_JOB_AND_KEEP, runs_job=True),
-    ADD_JOB: Action(replace(AT_ANY_TIME, rule=_JOB_RULE), states.ADD_JOB, runs_job=True),
     CANCEL_JOB: Action(replace(AT_ANY_TIME, rule=f"{SERVERS_RULE}:stop")),
     REPLACE_JOB: Action(replace(AT_ANY_TIME, rule=_JOB_RULE), states.REPLACE_JOB, runs_job=True),
     "stop-and-release": replace(

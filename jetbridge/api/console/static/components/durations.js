@@ -28,7 +28,7 @@ function durationButton(id, name, more, offered) {
   async function fields({ duration_seconds, deadline, seconds_left }) {
     const stated = typedDuration(duration_seconds && (seconds_left ?? duration_seconds));
     return [
-      await jobWarning(id, "It is ended if it still runs when that time is over."),
+      await jobWarning(id, "turn", "It is interrupted if it still runs when that time is over."),
       deadline && hint("At present it stops ", soon(deadline, true), "."),
       offered ? hint(`It asks for ${stated || "no duration"} at present. With this one it can start now.`) : null,
       durationField(offered ? typedDuration(offered) : stated, more),

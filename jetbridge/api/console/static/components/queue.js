@@ -18,7 +18,7 @@ export const reasonOf = ({ reason }) => reason.charAt(0).toUpperCase() + reason.
 
 /** @param {string} label @param {string} id the server's @param {string} name @param {string} effect */
 function leaveButton(label, id, name, effect) {
-  const fields = async () => [await ownerWarnings([id]), await jobWarning(id), h("p", "", effect)];
+  const fields = async () => [await ownerWarnings([id]), await jobWarning(id, "list"), h("p", "", effect)];
   return changeButton(label, name, fields, () => send("DELETE", url(OURS, "queue", id)), label, "danger");
 }
 

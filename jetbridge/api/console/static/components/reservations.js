@@ -20,13 +20,13 @@ const yourTime = () => `Your local time, which is ${zoneName(new Date())} today`
  * Loads the reservation, and warns of the other people and the jobs that a change would affect.
  * @param {Booked} booked @param {string} [effect] on a job
  */
-async function withWarnings({ id, user, is_mine }, effect) {
+async function withWarnings({ id, user, is_mine }, effect = "This interrupts the job.") {
   const { reservation } = await get(url(RESERVATIONS, id));
   const servers = reservation.servers.map((each) => each.id);
   const warnings = [
     !is_mine && notice("warn", `This reservation belongs to ${user}`),
     await ownerWarnings(servers),
-    await Promise.all(servers.map((server) => jobWarning(server, effect))),
+    await Promise.all(servers.map((server) => jobWarning(server, "turn", effect))),
   ];
   return { ...reservation, warnings };
 }

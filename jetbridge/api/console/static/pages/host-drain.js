@@ -15,6 +15,8 @@ import { counted, time, words } from "../lib/format.js";
 /** @type {Record<string, Tone>} */
 const TONES = { moving: "info", confirming: "info", moved: "good", failed: "bad", blocked: "warn" };
 
+const JOBS_GO_ON = "A job that asked to resume goes on after the move. So does the rest of each server's list.";
+
 /** @param {Visit} visit */
 export default function drainPage({ params: [host], signal }) {
   const path = url(OURS, "hosts", host, "drain");
@@ -26,7 +28,7 @@ export default function drainPage({ params: [host], signal }) {
     const body = [
       h("p", "", `This disables the host and restarts ${restarts}. Each move deletes the old copy of the disk.`),
       jobs.length > 0 && [
-        notice("warn", `The drain interrupts ${counted(jobs.length, "running job")}, unless it waits`),
+        notice("warn", `The drain interrupts ${counted(jobs.length, "running job")}, unless it waits`, JOBS_GO_ON),
         checkbox("wait", "Wait for the jobs to end"),
       ],
       h("p", "", "The drain continues if you close this page."),
@@ -113,6 +115,10 @@ function outlook({ destination, restarts, is_starting, job_id, reason, kind }) {
   if (!destination) return [badge("Cannot move", "warn"), hint(reason)];
   if (kind) return `Moves to ${destination}`;
   if (is_starting) return `Moves to ${destination}, and its start goes on`;
-  if (job_id) return [badge("Runs a job", "warn"), hint(`After that, it moves to ${destination} and stays off`)];
+  if (job_id)
+    return [
+      badge("Runs a job", "warn"),
+      hint(`After that, it moves to ${destination} and stays off, unless it has more to run`),
+    ];
   return restarts ? `Restarts on ${destination}` : `Moves to ${destination} and stays off`;
 }

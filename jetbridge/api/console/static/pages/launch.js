@@ -20,7 +20,7 @@ import { imageField } from "./launch-image.js";
 import { loginFields, userData } from "./launch-login.js";
 import { bootVolumes, loadStorage, storageFields, storageRequest } from "./launch-storage.js";
 import { userDataField } from "./launch-user-data.js";
-import { commandField, jobRequest } from "./server-job.js";
+import { commandField, jobRequest, resumeField } from "./server-job.js";
 
 /** An admin can also choose the private flavors of other projects. @returns {Promise<Omit<LaunchOptions, "flavors"> & {flavors: import("./launch-image.js").Offer[]}>} */
 async function loadOptions() {
@@ -135,6 +135,7 @@ function launchForm({ query, signal }, [offered, images, recipes, keys, storage,
       !hasNewSecret && h("div", "columns", login.fields),
       h("div", "columns", durationField(), field("Wait for busy GPUs (optional)", wait, waitHelp)),
       commandField("Job (optional)", false),
+      resumeField(),
       checkbox("without_gpus", "Boot without the GPUs and take no turn, to install and upload first"),
       storageFields(storage, images),
       field("Network", network),
@@ -188,6 +189,7 @@ async function launch(values, keyName) {
   const name = values.name.trim();
   if (Number(count) === 1 && (await serversNamed(name)).length)
     throw new Error(`The project already has a server named ${name}. Choose another name, or delete that server.`);
+  if (values.resume && !command) throw new Error("Only a job can resume. Enter its command, or untick Resume.");
   await checkTimes(values);
   const { disks, hints } = storageRequest(values);
   const { server } = await send("POST", `${COMPUTE}/servers`, {
@@ -203,7 +205,7 @@ async function launch(values, keyName) {
       key_name: await keyName(),
     },
     "os:scheduler_hints": { ...hints, wait: wait?.trim() || undefined },
-    "jetbridge:job": command ? jobRequest(command) : undefined,
+    "jetbridge:job": command ? jobRequest(values) : undefined,
     "jetbridge:duration": statedIn(values),
     "jetbridge:without_gpus": values.without_gpus ? true : undefined,
   });

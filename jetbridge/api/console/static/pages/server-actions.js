@@ -29,7 +29,7 @@ import { wayBack } from "./servers-deleted.js";
  * @property {boolean} [prominent] has its own button outside the menu
  * @property {boolean} [common] comes first in the menu
  * @property {boolean} [destroys]
- * @property {boolean} [endsJob]
+ * @property {import("../components/job-warning.js").Ending} [ends] what it ends, if the server has a job
  */
 
 /** Sends a Compute API action, with the dialog's values as its arguments. @param {string} name @param {object} [fixed] @returns {Action["run"]} */
@@ -115,7 +115,14 @@ const ACTIONS = {
     label: "Run a job",
     prominent: true,
     effect: "The server starts at its turn, runs the command, and gives its GPUs back. You get a notice of the result.",
-    run: submitJob,
+    run: (server, values) => submitJob(server, values),
+    fields: jobFields,
+  },
+  "add-job": {
+    label: "Add a job",
+    prominent: true,
+    effect: "It runs after the server's other jobs, in a turn of its own, even if one of them fails.",
+    run: (server, values) => submitJob(server, values, { add: true }),
     fields: jobFields,
   },
   release: {
@@ -127,7 +134,7 @@ const ACTIONS = {
   },
   stop: {
     label: "Stop",
-    endsJob: true,
+    ends: "list",
     prominent: true,
     effect: (server) =>
       releasesOnStop(server)
@@ -137,14 +144,14 @@ const ACTIONS = {
   },
   reboot: {
     label: "Reboot",
-    endsJob: true,
+    ends: "job",
     common: true,
     effect: "The guest is asked to restart.",
     run: post("reboot", { type: "SOFT" }),
   },
   "hard-reboot": {
     label: "Hard reboot",
-    endsJob: true,
+    ends: "job",
     effect: "The guest is powered off and started again. Unsaved data is lost.",
     run: post("reboot", { type: "HARD" }),
   },
@@ -176,7 +183,7 @@ const ACTIONS = {
   },
   shelve: {
     label: "Shelve",
-    endsJob: true,
+    ends: "list",
     effect: "The guest shuts down and its disk is saved. Its devices become free for other servers.",
     run: post("shelve"),
   },
@@ -225,7 +232,7 @@ const ACTIONS = {
   },
   migrate: {
     label: "Migrate",
-    endsJob: true,
+    ends: "job",
     effect: "The server restarts on another host. You then confirm or revert.",
     run: post("migrate"),
   },
@@ -301,7 +308,7 @@ const ACTIONS = {
   },
   evacuate: {
     label: "Evacuate",
-    endsJob: true,
+    ends: "job",
     destroys: true,
     effect:
       "The server is built again on another host. Its host must be forced down. Data on that host's local disk cannot follow.",
@@ -337,7 +344,7 @@ const ACTIONS = {
   },
   delete: {
     label: "Delete",
-    endsJob: true,
+    ends: "list",
     common: true,
     destroys: true,
     effect: "The server is deleted with its disk. Its devices become free. Its volumes stay, unless marked otherwise.",
@@ -346,7 +353,7 @@ const ACTIONS = {
   },
   recreate: {
     label: "Delete and launch again",
-    endsJob: true,
+    ends: "list",
     destroys: true,
     effect: "This server is deleted. The launch form then opens with its name, flavor and image.",
     run: recreate,
@@ -360,7 +367,7 @@ const ACTIONS = {
   },
   "force-delete": {
     label: "Force delete",
-    endsJob: true,
+    ends: "list",
     destroys: true,
     effect: "The server and its disk are deleted permanently, and cannot be undeleted.",
     run: thenLeave(post("forceDelete")),
@@ -396,7 +403,7 @@ function waitingAction([action, longest], refusal) {
 }
 
 /** @param {Server} server @param {Action} action */
-function ask(server, { label, effect, fields, run, destroys, endsJob }) {
+function ask(server, { label, effect, fields, run, destroys, ends }) {
   /** @param {Record<string, string>} values @param {AbortSignal} closed */
   async function submit(values, closed) {
     await run(server, values, closed);
@@ -404,7 +411,7 @@ function ask(server, { label, effect, fields, run, destroys, endsJob }) {
     refreshAll();
   }
   const body = async () => [
-    endsJob && (await jobWarning(server.id)),
+    ends && (await jobWarning(server.id, ends)),
     h("p", "", typeof effect === "string" ? effect : effect(server)),
     await fields?.(server),
   ];

@@ -22,7 +22,7 @@ export const limitButton = (server) =>
     server.name,
     () => get(url(OURS, "servers", server.id, "deadline")),
     async ({ own_limit_seconds }) => [
-      await jobWarning(server.id, "It is ended if it still runs at the new deadline."),
+      await jobWarning(server.id, "turn", "It is interrupted if it still runs at the new deadline."),
       field(
         "Limit",
         h("input", { name: "limit", value: typedDuration(own_limit_seconds) }),

@@ -1,12 +1,12 @@
 // A server's job: the form that submits one, and its state and log.
 
 import { durationField, statedIn } from "../components/durations.js";
-import { field } from "../components/forms.js";
-import { live } from "../components/live.js";
-import { badge, card, code, facts, hint, mono, withCommands } from "../components/ui.js";
-import { get, OURS, send, session, url } from "../lib/api.js";
+import { checkbox, field, message } from "../components/forms.js";
+import { watched } from "../components/live.js";
+import { badge, card, code, facts, hint, link, mono, withCommands } from "../components/ui.js";
+import { can, get, OURS, send, session, url } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { near } from "../lib/format.js";
+import { counted, near } from "../lib/format.js";
 
 /** @type {Record<string, [string, Tone]>} */
 const STATES = {
@@ -36,14 +36,25 @@ export const commandField = (label, required) =>
       autocapitalize: "off",
       spellcheck: "false",
     }),
-    "Bash runs this line once, in your home folder. The server then stops.",
+    "Bash runs this line in your home folder. The server then stops.",
   );
 
-/** @param {string} line */
-export const jobRequest = (line) => ({ command: ["bash", "-c", line] });
+export const resumeField = () =>
+  h(
+    "div",
+    "",
+    checkbox("resume", "Resume the job at the next turn"),
+    hint(
+      "After a time limit, a duration, a preemption, a reservation's end or work on the host, the line runs again. It must load its own checkpoint.",
+    ),
+  );
+
+/** @param {Record<string, string>} values */
+export const jobRequest = ({ command, resume }) => ({ command: ["bash", "-c", command], resume: Boolean(resume) });
 
 export const jobFields = async () => [
   commandField("Command", true),
+  resumeField(),
   field(
     "Wait at most (optional)",
     h("input", { name: "wait", autocomplete: "off" }),
@@ -53,9 +64,10 @@ export const jobFields = async () => [
 ];
 
 /** @param {Server} server @param {Record<string, string>} values */
-export const submitJob = (server, values) =>
+export const submitJob = (server, values, { add = false } = {}) =>
   send("POST", url(OURS, "servers", server.id, "job"), {
-    ...jobRequest(values.command),
+    ...jobRequest(values),
+    add,
     wait: values.wait.trim() || null,
     duration: statedIn(values),
   });
@@ -64,43 +76,68 @@ export const submitJob = (server, values) =>
 const quoted = (word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
 /** Returns a line that the form would take for the same job. @param {string[]} command */
-function lineOf(command) {
+export function lineOf(command) {
   const [program, option, line] = command;
   return command.length === 3 && program === "bash" && option === "-c" ? line : command.map(quoted).join(" ");
 }
 
+/** @param {JobEntry} job */
+export const commitOf = ({ commit, has_changes }) =>
+  commit && [mono(commit.slice(0, 8)), has_changes && " + uncommitted changes"];
+
+/** @param {JobView} job */
+export function turnOf({ turn, resume, ended }) {
+  if (ended) return turn > 1 && `Ended in turn ${turn}`;
+  return resume ? `Turn ${turn}, resumes` : turn > 1 && `Turn ${turn}`;
+}
+
 /** @param {Server} server @param {JobDetail} job */
 function details(server, job) {
+  const follow = `jetbridge logs ${quoted(server.name)} --job ${job.number}`;
   return h(
     "div",
     "stack",
     facts({
       Command: mono(lineOf(job.command)),
+      Commit: commitOf(job),
+      Variables: job.variables.join(", "),
+      Turns: turnOf(job),
       Submitted: job.submitted_at && near(job.submitted_at, { exact: true }),
       Started: job.started_at && near(job.started_at, { exact: true }),
       Ended: job.ended_at && near(job.ended_at, { exact: true }),
     }),
     job.log && code(job.log),
-    job.state === "running" && hint("For its output so far, run ", mono(`jetbridge logs ${quoted(server.name)}`)),
+    job.state === "running" && hint("For its output so far, run ", mono(follow)),
     job.started_at && hint("The whole log is ", mono(job.log_path), " in the server."),
     !job.ended && hint(`Before any stop, the job gets SIGTERM and ${job.grace_seconds} seconds to save its work.`),
   );
 }
 
-/** @param {Server} server @param {JobDetail} job */
-export const jobResult = (server, job) => [h("p", "", withCommands(job.message)), details(server, job)];
+/** @param {Server} server @param {number} number */
+export const jobUrl = (server, number) => url(OURS, "servers", server.id, "jobs", String(number));
 
-/** The page is drawn again when the job changes. @param {Server} server @param {AbortSignal} signal @param {JobView | null} [job] */
+/** @param {Server} server @param {number} number @param {string} title */
+export async function showJob(server, number, title) {
+  /** @type {JobResult} */
+  const { job } = await get(jobUrl(server, number));
+  message(title, [h("p", "", withCommands(job.message)), details(server, job)]);
+}
+
+/** Only a server's project may read its commands and logs. @param {Server} server */
+export const mayReadJobs = (server) => server.tenant_id === session.project_id && can("jetbridge:servers:job:show");
+
+/** Shows the current job, which need not be the last submission. @param {Server} server @param {AbortSignal} signal @param {JobView | null} [job] */
 export function jobCard(server, signal, job) {
   if (!job) return undefined;
-  const isOwnProject = server.tenant_id === session.project_id;
-  const more =
-    isOwnProject &&
-    live(
+  const others = job.following > 0 && `The list has ${counted(job.following, "more job")}. `;
+  const more = mayReadJobs(server) && [
+    watched(
       signal,
-      () => get(url(OURS, "servers", server.id, "job")),
+      () => get(jobUrl(server, job.number)),
       (shown) => details(server, shown.job),
-      () => 0,
-    );
-  return card("Job", h("div", "stack", h("p", "", withCommands(job.message)), more), jobBadge(job));
+    ),
+    h("p", "", link("Show all jobs", ["servers", server.id], { tab: "jobs" })),
+  ];
+  const text = h("p", "", withCommands(job.message), " ", others);
+  return card(`Job ${job.number}`, h("div", "stack", text, more), jobBadge(job));
 }

@@ -34,7 +34,8 @@ import { lastBackup } from "./server-backup.js";
 import { connectCard, consoleButton } from "./server-connect.js";
 import { deadlineNotice, limitButton } from "./server-deadline.js";
 import { devicesCard, guestNotices } from "./server-gpus.js";
-import { jobCard } from "./server-job.js";
+import { jobCard, mayReadJobs } from "./server-job.js";
+import { jobsTab } from "./server-job-list.js";
 import { idleNotice, loadTab } from "./server-load.js";
 import { accessCard, addressList } from "./server-network.js";
 import { repairNotices } from "./server-repair.js";
@@ -45,6 +46,7 @@ import { cdsCard, sharesCard, volumesCard } from "./server-storage.js";
 /** @type {Record<string, {label: string, rule: string, view: (server: Server, signal: AbortSignal, extras?: ServerExtras) => Child}>} */
 const TABS = {
   "": { label: "Overview", rule: "os_compute_api:servers:show", view: overview },
+  jobs: { label: "Jobs", rule: "jetbridge:servers:job:show", view: jobsTab },
   load: { label: "Load", rule: "jetbridge:servers:show", view: loadTab },
   scheduling: { label: "Scheduling", rule: "jetbridge:servers:explain", view: scheduling },
   events: { label: "Events", rule: "os_compute_api:os-instance-actions:list", view: events },
@@ -62,6 +64,8 @@ export default function serverPage({ params: [id], query, signal }) {
   /** @param {ServerPage} page */
   function render(page) {
     const { server, offers, latest, extras } = page;
+    const hasJobs = extras?.job && mayReadJobs(server);
+    const shownTabs = listed.filter(([name]) => name !== "jobs" || name === selected || hasJobs);
     tab.abort();
     tab = new AbortController();
     const shown = AbortSignal.any([signal, tab.signal]);
@@ -84,7 +88,7 @@ export default function serverPage({ params: [id], query, signal }) {
       guestNotices(extras),
       deadlineNotice(server, shown),
       idleNotice(server, shown),
-      tabs("tab", Object.fromEntries(listed.map(([name, { label }]) => [name, label])), selected),
+      tabs("tab", Object.fromEntries(shownTabs.map(([name, { label }]) => [name, label])), selected),
       TABS[selected].view(server, shown, extras),
     ];
   }

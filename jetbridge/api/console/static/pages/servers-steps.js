@@ -8,7 +8,7 @@ import { ApiError, can, get, OURS, send, url } from "../lib/api.js";
 import { duration } from "../lib/format.js";
 import { askFor, perform } from "./server-actions.js";
 import { EXTEND } from "./server-deadline.js";
-import { jobResult } from "./server-job.js";
+import { showJob } from "./server-job.js";
 
 const EXTENSION_SECONDS = 3600;
 
@@ -20,8 +20,9 @@ export function nextSteps(server, turn) {
   const isAtRest = !server["OS-EXT-STS:task_state"] && !server.locked;
   const [runs, start] = [isAtRest && server.status === "ACTIVE", isAtRest && STARTS[server.status]];
   const seconds = runs && turn?.deadline ? extension(turn) : 0;
+  const job = turn?.job;
   return [
-    turn?.job?.ended && step(server, "Result", () => showResult(server)),
+    job?.ended && step(server, "Result", () => showJob(server, job.number, `Result: ${server.name}`)),
     seconds >= 60 &&
       step(server, `Extend ${seconds < EXTENSION_SECONDS ? duration(seconds) : "1 h"}`, () => extend(server, seconds)),
     runs && can("os_compute_api:servers:stop") && step(server, "Stop", () => askFor(server, "stop")),
@@ -65,10 +66,4 @@ async function extend(server, seconds) {
   await send("POST", url(OURS, "servers", server.id, "deadline"), { extend: `${seconds / 60}m` });
   toast(`Extended the turn of ${server.name}`);
   refreshAll();
-}
-
-/** @param {Server} server */
-async function showResult(server) {
-  const { job } = await get(url(OURS, "servers", server.id, "job"));
-  message(`Result: ${server.name}`, jobResult(server, job));
 }
