@@ -46,6 +46,8 @@ class QueueRoutes(Protocol):
 
     def cancel(self, server_id: str) -> None: ...
 
+    def cancel_later_turns(self, server_id: str) -> None: ...
+
 
 class Waiter:
     """Follows one server. ``timeout`` is in seconds, for all of this object's waits together."""
@@ -140,6 +142,8 @@ class Waiter:
         """Cancel the server's waiting start, and return its view when no request is under way."""
         polled = self.views()
         while (server := next(polled))["task_state"] is not None:
+            if (job := server["job"]) and job["holds_server"] and (job["following"] or job["resume"]):
+                self._queue.cancel_later_turns(self._uuid)  # or a turn that is ending now would be followed by another
             entry = self._read(self._queue.entry)
             if entry and server["vm_state"] == "building":
                 raise NeverStarted(f"server {server['name']} waits for its first start, and holds no GPU yet")

@@ -69,9 +69,9 @@ class PlainGuest:
         print((self.shared / "errors").read_text())
         return (self.shared / "output").read_text()
 
-    def run(self, *command, user_data="", afterwards=UNTIL_RESULT, folder=None):
+    def run(self, *command, user_data="", afterwards=UNTIL_RESULT, folder=None, resumes=None):
         """Boot with a job, and return its report as the host reads it."""
-        job = GuestJob(str(uuid4()), command, folder)
+        job = GuestJob(str(uuid4()), command, folder, resumes=resumes)
         self.output = self.boot(recipe_script([], job=job), user_data, afterwards)
         report = read_report((self.shared / "console").read_bytes(), job.id)
         print(report and report.log.decode())

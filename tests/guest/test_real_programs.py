@@ -7,6 +7,7 @@ import re
 import shlex
 import tarfile
 import textwrap
+from functools import partial
 
 import pytest
 
@@ -108,6 +109,23 @@ def test_the_manuals_example_keeps_its_checkpoint_when_it_is_killed_during_a_sav
     assert guest.run("python", "train.py").exit_code == 153
     assert (guest.home / "checkpoint.new").stat().st_size == 10**7
     assert guest.load("checkpoint.pt") == step
+
+
+def test_the_manuals_example_trains_through_three_turns_to_its_last_step(guest):
+    guest.init_conda("ml")
+    write_training(guest, "total_steps = 60\n" + EXAMPLE)
+    (code := guest.folder / "code").mkdir()
+    (guest.home / "train.py").rename(code / "train.py")
+    turn = partial(guest.run, "python", "train.py", folder=pack(code, mirror=True).folder, resumes="job")
+    until_training = UNTIL_TRAINING.replace("ada/", "ada/code/")
+
+    for _ in range(2):
+        (guest.home / "code/training").unlink(missing_ok=True)
+        assert turn(afterwards=until_training).state == "interrupted"
+    last = turn()
+
+    assert (last.state, last.exit_code, guest.load("code/checkpoint.pt")) == ("exited", 0, 60)
+    assert re.findall(r"(?m)^step (\d+)$", log_text(last.log)) == [str(step) for step in range(1, 61)]
 
 
 def test_a_save_can_use_torchruns_store(guest):

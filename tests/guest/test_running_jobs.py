@@ -7,7 +7,6 @@ import pytest
 
 from lab.recipe_packages import image_with_packages
 from tests.guest.installed import until
-from tests.guest.manual_lines import GUIDE, line_of
 from tests.guest.members import Laptop, set_up
 
 pytestmark = [pytest.mark.timeout(3600), pytest.mark.in_order]
@@ -61,9 +60,9 @@ def test_a_job_is_left_on_a_running_server_and_the_colleague_gets_the_gpu_after_
     until(lambda: server(bo)["vm_state"] == "active", pause=5)
 
 
-def test_the_manuals_scp_waits_for_the_guest_that_was_just_started(members):
+def test_scp_waits_for_the_guest_that_was_just_started(members):
     ann, _ = members
-    ann.run(line_of(GUIDE, "jetbridge start train --without-gpus"))
+    ann.run("jetbridge start train --without-gpus")
     # ssh takes its file's folder from the password database.
     copy = "jetbridge ssh --config >config; scp -F config train.jetbridge:/etc/hostname fetched; cat fetched"
     assert ann.run(copy, timeout=1500) == "train\n"

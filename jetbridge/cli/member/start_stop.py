@@ -53,10 +53,7 @@ def stop(
     client = service.connect()
     watch.outlast_outages(client)
     uuid = resolve(client, name, Others.INTERRUPT, yes=yes, job_effect=running_jobs.ENDS).id
-    seen = client.servers.show(uuid)
-    has_job = running_jobs.has_job(seen)
-    if has_job and seen["job"] and (seen["job"]["following"] or seen["job"]["resume"]):
-        client.jobs.cancel_following(uuid)  # or a turn that is ending now would be followed by another
+    has_job = running_jobs.has_job(client.servers.show(uuid))
     try:
         server = watch.Watcher(client, uuid, "Its start is being cancelled.").leave_queue()
     except NeverStarted as error:

@@ -6,9 +6,12 @@ import builtins
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
+from jetbridge.client import polling
+from jetbridge.client.errors import NOT_FOUND, ClientError
 from jetbridge.client.lost_replies import AcceptedWithoutReply
 from jetbridge.client.resources import V1, Resource
 from jetbridge.client.session import segment
+from jetbridge.client.waiting import WaitTimeout
 
 if TYPE_CHECKING:
     from jetbridge.model.jobs.job_folder import JobFolder
@@ -86,9 +89,14 @@ class Jobs(Resource):
         """Cancel one job. If it runs, its server is stopped. The other jobs go on."""
         self._session.send("DELETE", f"{_path(uuid)}s/{number}", {})
 
-    def cancel_following(self, uuid: str) -> None:
-        """Cancel the jobs behind the one that has or awaits the server's turn, and let that one not resume."""
-        self._session.send("DELETE", f"{_path(uuid)}s", {})
+    def wait(self, uuid: str, number: int, *, timeout: float | None = None) -> JobDetail:
+        """Return a job once it has ended and no longer holds its server. Raises ``WaitTimeout``."""
+        for job in polling.polls(lambda: self.show(uuid, number), timeout=timeout):
+            if job is None:
+                raise ClientError(f"server {uuid} has no job {number}", NOT_FOUND)
+            if not job["holds_server"]:
+                return job
+        raise WaitTimeout(f"job {number} has not ended after {timeout:g} s. It goes on")
 
 
 JobRequest = tuple[dict[str, object], dict[str, str]]

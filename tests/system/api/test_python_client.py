@@ -37,6 +37,15 @@ def servers(site, monkeypatch):
     site.reset()
 
 
+@pytest.mark.slow
+def test_the_pages_experiments_run_in_order(site, servers, capsys, tmp_path, monkeypatch):
+    (tmp_path / "train.py").write_text("")
+    monkeypatch.chdir(tmp_path)
+    launch, experiments = re.findall("```python\n(.*?)```", PAGE.read_text(), re.DOTALL)
+    exec(launch.replace("gpu.A100", SIZE["flavor"]) + experiments + "client.close()", {})
+    assert capsys.readouterr().out.endswith("1 0\n2 0\n")
+
+
 def test_the_pages_script_gets_the_gpu_and_gives_it_back(site, servers, capsys):
     script, names = re.search("```python\n(.*?)```", PAGE.read_text(), re.DOTALL)[1], {}
     exec(script.replace("gpu.A100", SIZE["flavor"]), names)
