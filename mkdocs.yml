@@ -19,6 +19,7 @@ nav:
   - Servers:
       - how-to/get-a-gpu.md
       - how-to/jobs.md
+      - how-to/fetch.md
       - how-to/images.md
       - how-to/reach-a-guest.md
       - how-to/recipes.md

@@ -19,7 +19,7 @@ FIND_TOKEN = f"sudo grep -rlE '{TOKEN}|^job_variables=[A-Za-z]' /run/jetbridge* 
 
 @pytest.fixture(scope="module")
 def members(host):
-    machine = set_up(host, image_with_packages(has_jupyter=True))
+    machine = set_up(host, image_with_packages())
     ann, bo = (Laptop(machine, user, user).log_in() for user in ("ann", "bo"))
     ann.run("git init -q code; jetbridge launch train --without-gpus", timeout=1500)
     yield ann, bo

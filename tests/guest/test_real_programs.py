@@ -114,6 +114,8 @@ def test_the_manuals_example_keeps_its_checkpoint_when_it_is_killed_during_a_sav
 def test_the_manuals_example_trains_through_three_turns_to_its_last_step(guest):
     guest.init_conda("ml")
     write_training(guest, "total_steps = 60\n" + EXAMPLE)
+    (markers := guest.folder / "markers").mkdir()
+    guest.mounts.append((markers, "/var/lib/jetbridge-jobs"))  # a real disk keeps them too
     (code := guest.folder / "code").mkdir()
     (guest.home / "train.py").rename(code / "train.py")
     turn = partial(guest.run, "python", "train.py", folder=pack(code, mirror=True).folder, resumes="job")
