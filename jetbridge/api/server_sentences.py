@@ -126,7 +126,7 @@ def of_request(context: RequestContext, listed: QueuedRequest, places: Places, n
 
 
 def _with_loan(sentence: Sentence, context: RequestContext, listed: QueuedRequest, place: QueuePlace) -> Sentence:
-    """Tell the owner of a waiting job that it would borrow now if it resumed. Nobody else may replace it."""
+    """Tell the owner of a waiting job that it would borrow now if it resumed. Nobody else may change it."""
     is_owner = (context.user, context.project) == (listed.user_id, listed.spec.project_id)
     if not place.get("would_borrow") or not is_owner or listed.locked:
         return sentence

@@ -30,7 +30,7 @@ _AT = "[ at {at:time}]"
 _STOPPED = "[paused the{paused:if}|released the stopped{released:if}|stopped the]"
 _STARTS_NOW = "It can start now if you need it for at most {duration}."
 _JOB = "[Job {number}|The job]"
-_BORROWS_NOW = "If its job can resume after an interruption, submit it again that way, and it borrows idle GPUs now."
+_BORROWS_NOW = "If its job can go on after an interruption, let it resume, and it borrows idle GPUs now."
 _FAILED = "[The server could not be {action:done}|The request failed]"
 
 _SHORTAGES = {
@@ -295,7 +295,7 @@ REMEDIES = {
         "jetbridge start {server:argument}[ --without-gpus{without_gpus:if}] --queue {wait}",
     ),
     "wait": Remedy("It starts by itself."),
-    "resume": Remedy(_BORROWS_NOW, "jetbridge run {server:argument} --replace --resume -- COMMAND"),
+    "resume": Remedy(_BORROWS_NOW, "jetbridge jobs {server:argument} --resume"),
     "state_duration": Remedy(
         f"[{_BORROWS_NOW} {{would_borrow:if}}]{_STARTS_NOW}",
         "jetbridge deadline {server:argument} --for {duration}",

@@ -15,7 +15,9 @@ GIT = "git -c user.name=A -c user.email=a@example.org"
 EXPERIMENT = 'mkdir -p runs; echo "{name} ${{#TOKEN}}" | tee runs/$JETBRIDGE_JOB_NUMBER; exit {code}\n'
 TOKEN = "hf_QzXw0Vu9"
 # sudo logs this line, so it must not match itself.
-FIND_TOKEN = f"sudo grep -rlE '[h]{TOKEN[1:]}|^job_variables=[A-Za-z]' /run/jetbridge* /var/lib/jetbridge* /var/log || :"
+FIND_TOKEN = (
+    f"sudo grep -rlE '[h]{TOKEN[1:]}|^job_variables=[A-Za-z]' /run/jetbridge* /var/lib/jetbridge* /var/log || :"
+)
 
 
 @pytest.fixture(scope="module")

@@ -121,6 +121,21 @@ def _check_after_stop(call: Call, server: Server, body: Submission, wait: str) -
     )
 
 
+def let_resume(call: Call, uuid: str) -> int:
+    """Let the job that waits for the server's turn resume, and return its number. It keeps its code and its place."""
+
+    def write(conn: Connection) -> int:
+        queue.lock(conn)  # no request gets a host meanwhile
+        server = find(call, uuid, conn)
+        if server.job is None or not server.has_queued_job:
+            raise Conflict(f"Server {server.display_name} has no job that waits for its turn.")
+        admit(call, conn, uuid, REPLACE_JOB)
+        job_rows.save(conn, uuid, replace(server.job, resume=True))
+        return server.job.number
+
+    return call.services.database.write(write)
+
+
 # A shelved server
 
 

@@ -65,6 +65,13 @@ def submit(key: str, body: Submission, call: ComputeCall, request: Request, body
     return {"job": _detail(call, server.uuid, submitted.number), "script": submitted.script}
 
 
+@router.post("/servers/{key}/job/resume", dependencies=[needs("jetbridge:servers:job:run")], **returns(JobResult))
+def let_resume(key: str, call: ComputeCall) -> JobResult:
+    """Let the ``job`` that waits for the server's turn resume, as if it had been submitted so. Only the owner may ask."""
+    uuid = find_server(call.services, call.context, key).uuid
+    return {"job": _detail(call, uuid, server_jobs.let_resume(call, uuid))}
+
+
 @router.get("/servers/{key}/job", dependencies=[_SHOW], **returns(JobResult))
 def show_last(key: str, call: ComputeCall) -> JobResult:
     """Show a server's last submitted ``job``, with its command and the end of its log. Only its project may read it."""

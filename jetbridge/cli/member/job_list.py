@@ -33,6 +33,10 @@ def jobs(
     cancel: Annotated[
         int | None, typer.Option(metavar="NUMBER", min=1, help="Cancel this job. The server's others go on.")
     ] = None,
+    resume: Annotated[
+        bool,
+        typer.Option("--resume", help="Let the job that waits for the server's turn resume, as `run --resume` does."),
+    ] = False,
     as_json: Json = False,
     yes: Yes = False,
 ) -> None:
@@ -52,19 +56,38 @@ def jobs(
 
       jetbridge jobs train --json | jq '.[] | {number, exit_code, commit}'
     """
-    if cancel is not None and name is None:
-        raise CliError(f"name the job's server, as in `jetbridge jobs train --cancel {cancel}`", USAGE)
+    if cancel is not None and resume:
+        raise CliError("give either --cancel or --resume", USAGE)
+    if name is None and (cancel is not None or resume):
+        option = "--resume" if resume else f"--cancel {cancel}"
+        raise CliError(f"name the job's server, as in `jetbridge jobs train {option}`", USAGE)
     client = service.connect()
-    uuid = None if name is None else resolve(client, name, Others.REFUSE).id
-    if name is not None and uuid is not None and cancel is not None:
+    if name is None:
+        _show(client.jobs.list(), None, as_json=as_json)
+        return
+    uuid = resolve(client, name, Others.REFUSE).id
+    if cancel is not None:
         _cancel(service, client, uuid, name, cancel, yes=yes, as_json=as_json)
-    elif as_json:
-        print_json(client.jobs.list(uuid))
+    elif resume:
+        _let_resume(client, uuid, name, as_json=as_json)
     else:
-        _print_list(client.jobs.list(uuid), name)
+        _show(client.jobs.list(uuid), name, as_json=as_json)
 
 
-def _print_list(listed: list[JobEntry], name: str | None) -> None:
+def _let_resume(client: Client, uuid: str, name: str, *, as_json: bool) -> None:
+    job = client.jobs.let_resume(uuid)
+    if as_json:
+        print_json(job)
+    else:
+        typer.echo(
+            f"Job {job['number']} of server {cell(name)} now resumes after an interruption, and can borrow GPUs."
+        )
+
+
+def _show(listed: list[JobEntry], name: str | None, *, as_json: bool) -> None:
+    if as_json:
+        print_json(listed)
+        return
     headings: tuple[str, ...] = ("JOB", "STATE", "SUBMITTED", "STARTED", "ENDED", "COMMIT", "COMMAND")
     if name is None:
         rows = [(job["server_name"], *_row(job)) for job in listed]

@@ -85,6 +85,11 @@ class Jobs(Resource):
         listed: list[JobEntry] = self._session.get(f"{V1}/jobs" if uuid is None else f"{_path(uuid)}s")["jobs"]
         return listed
 
+    def let_resume(self, uuid: str) -> JobDetail:
+        """Let the job that waits for the server's turn resume. It keeps its code and its place."""
+        job: JobDetail = self._session.post(f"{_path(uuid)}/resume", {})["job"]
+        return job
+
     def cancel(self, uuid: str, number: int) -> None:
         """Cancel one job. If it runs, its server is stopped. The other jobs go on."""
         self._session.send("DELETE", f"{_path(uuid)}s/{number}", {})

@@ -70,12 +70,14 @@ def test_a_job_is_told_to_resume_borrows_gives_way_and_returns_to_its_place(site
     site.wait_queued(server)
     assert "borrows idle GPUs now" in site.listed("ana")[server]["sentence"]["advice"]
     assert "borrows" not in site.listed("admin")[server]["sentence"]["advice"]
-    assert "`jetbridge run s --replace --resume -- COMMAND`" in listing(site, capsys)
+    assert "`jetbridge jobs s --resume`" in listing(site, capsys)
     protect(site, server)
     before = place(site, server)
 
-    site.submit_resuming(server, replace=True)
+    site.add(server, "true")
+    assert run(["jobs", "s", "--resume", "--url", site.cloud.url, "--user", "ana", "--password", "secret"]) == 0
     site.wait_borrowing(server)
+    assert site.history(server)[-1] == ("queued", None)
     assert ", borrowed" in listing(site, capsys)
     (model,) = site.ok("GET", "/jetbridge/v1/console/timeline", user="ana")["models"]
     assert sorted(card["holder"]["is_borrowed"] for card in model["cards"]) == [False, True]

@@ -125,6 +125,7 @@ type Results = {
   "POST /jetbridge/v1/servers/{}/flavor-size": FlavorSize;
   "POST /jetbridge/v1/servers/{}/job": SubmittedJob;
   "GET /jetbridge/v1/servers/{}/job": JobResult;
+  "POST /jetbridge/v1/servers/{}/job/resume": JobResult;
   "GET /jetbridge/v1/servers/{}/jobs": JobList;
   "GET /jetbridge/v1/servers/{}/jobs/{}": JobResult;
   "GET /jetbridge/v1/servers/{}/journey": ServerJourneys;
