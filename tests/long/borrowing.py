@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tests.long.job_lists import RESUMES
 from tests.long.scene import Scene
 from tests.long.situations import situation
 from tests.system.support.jobs import job_path
@@ -21,7 +22,7 @@ def a_job_borrows_a_reserved_gpu_gives_way_and_resumes(scene: Scene) -> None:
     scene.reserve("bo", server=owner.uuid)
     scene.take_all_gpus("cy", "generated")
 
-    scene.request("ana", "POST", job_path(borrower.uuid), {"command": ["sleep", "infinity"], "resume": True})
+    scene.request("ana", "POST", job_path(borrower.uuid), {"command": ["sleep", "1d", RESUMES], "resume": True})
     for _ in range(scene.random.randint(1, 2)):
         scene.must_run(borrower, "a reserved GPU is unused")
         assert scene.now(borrower).gives_way, f"{borrower} has a regular turn on a reserved GPU"

@@ -26,7 +26,9 @@ Besides the invariants, ``audit`` and the log, the team checks these properties,
 - An offered action or a suggested command is accepted, and every server can be stopped and deleted.
 - A disk keeps its firmware, and an owner sees the GPU state that the guest has reported.
 - No job starts twice, at a boot or through SSH, by the hypervisors' journals, and no server outlives its job
-  (``jobs.py``), even after a panic.
+  (``jobs.py``), even after a panic. Only a job that asks for it resumes, and only after a planned end of its turn.
+- A server's jobs run in order, and each keeps one result in the history (``job_lists.py``). A stop, a delete, a
+  restore or its owner's removal ends a whole list.
 - Every refusal, wait and forced stop has a sentence without the scheduler's terms or another project's names, and its
   advice is admitted.
 - Each change of a guest or a reservation is told to its owner, unless they caused it. Each action is in one notice,

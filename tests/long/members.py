@@ -33,7 +33,7 @@ WEIGHTS = {
         30: "confirm revert unpause unshelve",
         20: "start",
         10: "stop release migrate unrescue",
-        5: "run-job resize change-flavor",
+        5: "run-job add-job resize change-flavor",
         3: "start-without-gpus cancel rescue",
         1.5: "shelve pause hard-reboot delete",
         2: "grow-disk change-cd change-shares give",
@@ -346,6 +346,8 @@ class Members:
                 return "POST", f"{ours}/replace-devices", {}
             case "run-job":
                 return "POST", f"{ours}/job", {"command": ["sleep", "infinity"]}
+            case "add-job":
+                return "POST", f"{ours}/job", {"command": ["sleep", "infinity"], "add": True}
             case "extend":
                 return "POST", f"{ours}/deadline", {"extend": "1h"}
             case "grow-disk":
@@ -473,6 +475,8 @@ def _new_flavor(site: Site, server: Server, wanted: str, rng: random.Random) -> 
 
 def _is_pointless(server: Server, name: str, facts: Facts) -> bool:
     """Return whether the action is accepted on purpose where it is of no use, as Nova or a repeated request needs."""
+    if name == "add-job":  # without a list, the request begins one
+        return server.vm_state in ("stopped", "shelved_offloaded") and server.uuid not in facts.waiting
     if name == "upgrade-hardware" or (name == "reset-state" and server.host is None):
         return True
     if server.host is not None and not facts.hosts[server.host].up:

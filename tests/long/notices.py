@@ -13,6 +13,7 @@ from jetbridge.db.clock import utcnow
 from jetbridge.model.user import stable_id
 from tests.long.cloud import TeamCloud, project_of
 from tests.long.fleet import ADMIN, HOSTS, PROJECTS
+from tests.long.job_lists import RESUMES
 
 NAMES = {stable_id("user", user): user for user in PROJECTS}
 FORCES = {
@@ -27,6 +28,10 @@ TAKES_NOTHING = ("create", "createImage", "export", "fetch", "confirmResize")
 STARTS = ("create", "start", "unshelve")
 OUTCOMES = ("started", "stopped", "restarted", "changed", "deleted", "job_ended")
 
+_RESUMING = """
+SELECT 1 FROM server_jobs WHERE instance_uuid = :uuid AND command LIKE :flag AND coalesce(closed_at, :at) >= :at
+    AND replace(json_extract(job, '$.submitted_at'), 'T', ' ') <= :at
+"""
 _SERVERS = """
 SELECT uuid, user_id, project_id, host, task_state, power_state, deleted,
     json_extract(job, '$.is_open') AND json_extract(job, '$.state') != 'queued', json_extract(job, '$.resume') FROM instances
@@ -138,7 +143,8 @@ class Notices:
         if server.deleted or server.task == "deleting":  # the delete has ended its other actions
             return
         had_turn = action.waited and action.name in STARTS
-        if server.resumes and (had_turn or action.user_id in FORCES):  # the turns of such a job are no news
+        is_turn = had_turn or action.user_id in FORCES or action.name == "release"
+        if is_turn and (server.resumes or self._is_within_resuming_job(action)):  # the turns of such a job are no news
             return
         if had_turn:
             people, words = self._owners(server) | ({actor} - {None}), ["turn came"]
@@ -164,6 +170,10 @@ class Notices:
             what = f"the {action.name} of server {action.server} by {actor or action.user_id}"
             assert count == 1 or (may_be_silent and not count), f"{what} has {count} notices for {user}: {texts}"
             self._counts[f"notices: {'turn' if had_turn else action.name}"] += count
+
+    def _is_within_resuming_job(self, action: Action) -> bool:
+        """Such a job has one notice, at its end."""
+        return bool(self._cloud.sql(_RESUMING, uuid=action.server, at=action.ended, flag=f"%{RESUMES}%"))
 
     def _check_guests(self, guests: dict[str, tuple], actions: list[Action]) -> None:
         """However a guest has begun, ended or vanished, its owner and its starter are told unless they had a hand in it."""

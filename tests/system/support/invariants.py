@@ -305,6 +305,8 @@ class Journals:
                     assert address not in holders, f"{path.parent.name}: {holders[address]} holds it: {entry}"
                     holders[address] = entry["domain"]
                     self.given += 1
+            elif entry["call"] == "reboot":
+                holders.clear()
             elif entry["call"] == "take-back":
                 for address in entry["devices"]:
                     assert holders.pop(address, None) == entry["domain"], f"{path.parent.name}: {entry}"
