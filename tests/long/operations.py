@@ -14,6 +14,18 @@ from itertools import cycle, islice
 from jetbridge.model.workflow import WORKFLOWS
 from jetbridge.steps.observer import Moment
 from tests.kill.steps import PARTS
+from tests.long import (  # noqa: F401  they register situations and activities
+    borrowing,
+    card_errors,
+    clock_steps,
+    durations,
+    jobs,
+    lost_host,
+    lost_machine,
+    panics,
+    recipes,
+    visits,
+)
 from tests.long.activities import ACTIVITIES, ACTIVITY_WEIGHTS
 from tests.long.fleet import ADMIN, FLAVORS, GENERATED, HARDWARE, HOSTS, MEMBERS, REBUILDS, Site
 from tests.long.situations import SITUATIONS
