@@ -33,6 +33,7 @@ from jetbridge.model.time_limit import has_limit
 from jetbridge.steps import card_errors, idle_servers, lost_cards, stop_warnings
 
 _FINAL = (Kind.VOLUME_DELETED, Kind.RESERVATION_CANCELLED, Kind.QUOTA_CHANGED, Kind.RULES_CHANGED)
+_OF_EXISTING_SERVERS = frozenset(OF_SERVERS) - {Kind.DELETED}
 _OF_ONE_TURN = (Kind.STARTED, Kind.WAIT_FAILED)
 """The next request to start the server outdates these."""
 
@@ -44,7 +45,7 @@ _MISSED_CHECKS = 2.5
 
 def still_true(conn: Connection, found: Sequence[Notice], now: datetime) -> list[Notice]:
     """Return the notices that hold now. A past event holds for as long as what it says of the present does."""
-    holding = _of_servers(conn, [each for each in found if each.kind in OF_SERVERS], now)
+    holding = _of_servers(conn, [each for each in found if each.kind in _OF_EXISTING_SERVERS], now)
     holding = _without_past_panics(conn, holding)
     holding = _without_returned_cards(conn, holding)
     holding = _without_adopted_servers(conn, holding)

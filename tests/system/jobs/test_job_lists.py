@@ -186,9 +186,10 @@ def test_a_list_and_its_history_are_bounded_and_parallel_submissions_get_their_o
 def test_an_undeleted_server_has_its_history_and_no_open_job(site):
     server = resuming(site, GPU)
     site.add(server, "true")
-    site.ok("DELETE", f"/servers/{server}", user="ana")
+    site.ok("DELETE", f"/servers/{server}")
     site.cloud.wait_gone(server)
-    site.ok("POST", f"/jetbridge/v1/deleted-servers/{server}/undelete", {}, "ana")
+    site.ok("POST", f"/jetbridge/v1/deleted-servers/{server}/undelete", {})
+    assert "deleted" not in [notice["kind"] for notice in site.notices(current=True)]
     assert site.history(server) == [("interrupted", "deleted"), ("not_run", "deleted")]
     assert site.add(server, "true") == 3
     assert site.outcome(server) == DONE
