@@ -297,7 +297,7 @@ REMEDIES = {
     "wait": Remedy("It starts by itself."),
     "resume": Remedy(_BORROWS_NOW, "jetbridge jobs {server:argument} --resume"),
     "state_duration": Remedy(
-        f"[{_BORROWS_NOW} {{would_borrow:if}}]{_STARTS_NOW}",
+        f"[{_BORROWS_NOW} Or take a regular turn. {{would_borrow:if}}]{_STARTS_NOW}",
         "jetbridge deadline {server:argument} --for {duration}",
     ),
     "start_for": Remedy(_STARTS_NOW, "jetbridge start {server:argument} --for {duration}"),

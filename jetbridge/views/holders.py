@@ -4,7 +4,7 @@ from typing import Literal
 
 from typing_extensions import TypedDict
 
-HolderState = Literal["held", "reserved", "waiting", "free", "offline", "lost"]
+HolderState = Literal["held", "borrowed", "reserved", "waiting", "free", "offline", "lost"]
 
 
 class HolderView(TypedDict):
@@ -13,7 +13,8 @@ class HolderView(TypedDict):
     model: str
     count: int
     state: HolderState
-    """``reserved`` GPUs are the unused ones of an active reservation. ``waiting`` ones are requested in the queue.
+    """``borrowed`` GPUs are given back when others need them.
+    ``reserved`` GPUs are the unused ones of an active reservation. ``waiting`` ones are requested in the queue.
     ``offline`` ones are held on a host that is down, so no deadline frees them. ``lost`` ones are missing or do not
     respond, and their server has yet to give them up."""
     user: str | None

@@ -97,9 +97,9 @@ def _held(conn: Connection, hosts: Iterable[inventory.HostInventory], gpus: Gpus
             if server.compute_node_id in down:
                 yield _Row(model, "offline", count, party)
             else:
-                yield from _lost_apart(
-                    _Row(model, "held", count, party, max(end, now) if end else None), lost[uuid, model]
-                )
+                state: HolderState = "borrowed" if server.borrows else "held"
+                row = _Row(model, state, count, party, max(end, now) if end else None)
+                yield from _lost_apart(row, lost[uuid, model])
 
 
 def _lost_apart(held: _Row, lost: int) -> Iterator[_Row]:

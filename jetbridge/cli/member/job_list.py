@@ -79,9 +79,8 @@ def _let_resume(client: Client, uuid: str, name: str, *, as_json: bool) -> None:
     if as_json:
         print_json(job)
     else:
-        typer.echo(
-            f"Job {job['number']} of server {cell(name)} now resumes after an interruption, and can borrow GPUs."
-        )
+        typer.echo(f"Job {job['number']} of server {cell(name)} now resumes after an interruption.")
+        typer.echo("Once the server has finished a boot with its GPUs, it borrows idle ones while it waits.")
 
 
 def _show(listed: list[JobEntry], name: str | None, *, as_json: bool) -> None:
@@ -107,7 +106,7 @@ def _row(job: JobEntry) -> tuple[str | None, ...]:
     command = shlex.join(job["command"])
     if len(command) > _COMMAND_CHARACTERS:
         command = f"{command[:_COMMAND_CHARACTERS]}..."
-    state = state_of(job) + (f", turn {job['turn']}" if job["turn"] > 1 and not job["ended"] else "")
+    state = state_of(job) + (", resumes" if job["resume"] and not job["ended"] else "")
     return (str(job["number"]), state, *(time and table_time(time) for time in times), commit, command)
 
 

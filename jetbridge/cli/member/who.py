@@ -14,6 +14,7 @@ if TYPE_CHECKING:
 COLUMNS = ("GPU", "COUNT", "STATE", "OWNER", "PROJECT", "NAME", "UNTIL")
 _NO_TIME: dict[HolderState, str] = {
     "held": "no time limit",
+    "borrowed": "others need it",
     "waiting": "unknown",
     "offline": "its host is back",
     "lost": "it is repaired",

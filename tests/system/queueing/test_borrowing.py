@@ -79,6 +79,8 @@ def test_a_job_is_told_to_resume_borrows_gives_way_and_returns_to_its_place(site
     site.wait_borrowing(server)
     assert site.history(server)[-1] == ("queued", None)
     assert ", borrowed" in listing(site, capsys)
+    holders = site.ok("GET", "/jetbridge/v1/holders", user="ana")["holders"]
+    assert [holder["state"] for holder in holders if holder["server_id"] == server] == ["borrowed"]
     (model,) = site.ok("GET", "/jetbridge/v1/console/timeline", user="ana")["models"]
     assert sorted(card["holder"]["is_borrowed"] for card in model["cards"]) == [False, True]
 

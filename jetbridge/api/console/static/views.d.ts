@@ -969,7 +969,7 @@ type HolderList = {
 type HolderView = {
   model: string;
   count: number;
-  state: "held" | "reserved" | "waiting" | "free" | "offline" | "lost";
+  state: "held" | "borrowed" | "reserved" | "waiting" | "free" | "offline" | "lost";
   user: string | null;
   project: string | null;
   name: string | null;
