@@ -75,7 +75,20 @@ def current(conn: Connection, newest_first: Sequence[Notice], user_id: str, now:
     events = [(each, uuid) for each in shown if each.kind not in LASTING for uuid in each.server_ids]
     requested = notices.last_requests(conn, [uuid for _, uuid in events], user_id)
     outdated = {each.id for each, uuid in events if requested.get(uuid, datetime.min) > each.created_at}
+    outdated -= _of_present_lists(conn, [each for each in shown if each.id in outdated])
     return _without_replaced_cards(conn, [each for each in shown if each.id not in outdated])
+
+
+def _of_present_lists(conn: Connection, told: Sequence[Notice]) -> set[int]:
+    """Return the IDs of the jobs' notices after which only earlier submissions ran. Their starts were in the owner's name."""
+    ends = [notice for notice in told if notice.kind is Kind.JOB_ENDED and "number" in notice.fields]
+    existing = servers.get_unlocked(conn, [notice.subject for notice in ends]) if ends else {}
+
+    def has_next_job(notice: Notice) -> bool:
+        job = existing[notice.subject].job if notice.subject in existing else None
+        return job is not None and job.number != int(notice.fields["number"]) and job.submitted_at <= notice.created_at
+
+    return {notice.id for notice in ends if has_next_job(notice)}
 
 
 def _still_deleted(conn: Connection, told: Sequence[Notice]) -> list[Notice]:
@@ -103,7 +116,9 @@ def _topic(notice: Notice) -> str | None:
     """Of a subject's notices with one topic, only the newest is current. None is whether the server runs."""
     if notice.kind is Kind.CHANGED:
         return str(notice.fields.get("action", notice.code))
-    if notice.kind in (Kind.JOB_ENDED, Kind.DEVICE_LOST, Kind.GPU_ERROR, Kind.DISK_WANTED):
+    if notice.kind is Kind.JOB_ENDED:  # a later success in a list must not hide a failure
+        return notice.code
+    if notice.kind in (Kind.DEVICE_LOST, Kind.GPU_ERROR, Kind.DISK_WANTED):
         return notice.kind.value
     return notice.code if notice.kind in (*LASTING, Kind.GIVEN, Kind.REACHABLE) else None
 

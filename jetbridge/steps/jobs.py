@@ -74,11 +74,19 @@ def replace_last(conn: Connection, context: RequestContext, server: Server, cont
     return _add(conn, server, context.request_id, content)
 
 
-def cancel_listed(conn: Connection, server: Server, job: ServerJob) -> None:
+def cancel_listed(conn: Connection, context: RequestContext, server: Server, job: ServerJob) -> None:
     """Cancel one of the jobs that follow the current one."""
     assert server.job is not None
-    jobs.end_listed(conn, server.uuid, job, Cause.CANCELLED)
+    _cancel_without_turn(conn, context, server, job)
     jobs.save(conn, server.uuid, replace(server.job, following=server.job.following - 1))
+
+
+def _cancel_without_turn(conn: Connection, context: RequestContext, server: Server, job: ServerJob) -> None:
+    """The owner gets a notice if someone else has done that."""
+    jobs.end_listed(conn, server.uuid, job, Cause.CANCELLED)
+    if context.user != server.user_id:
+        sentence = cut_short(job, Cause.CANCELLED, utcnow()).sentence.with_fields(number=job.number)
+        notices.add(conn, for_owner(server, Kind.JOB_ENDED, sentence, utcnow(), job.id))
 
 
 def cancel_following(conn: Connection, server: Server) -> None:
@@ -110,10 +118,10 @@ def give_to_request(conn: Connection, server: Server, request_id: str, content: 
     return job
 
 
-def cancel_for_next(conn: Connection, server: Server, next_job: ServerJob) -> None:
+def cancel_for_next(conn: Connection, context: RequestContext, server: Server, next_job: ServerJob) -> None:
     """Cancel the current job, which is queued, and give its waiting request to the next one."""
     assert server.job is not None
-    jobs.end_listed(conn, server.uuid, server.job, Cause.CANCELLED)
+    _cancel_without_turn(conn, context, server, server.job)
     jobs.save(conn, server.uuid, _after(server.job, next_job, server.job.request_id))
 
 

@@ -127,7 +127,7 @@ def test_the_manuals_pytorch_is_in_shells_and_notebooks(members):
 
 def test_the_manuals_jobs_have_that_pytorch_and_a_colleague_reads_the_result(machine, members):
     ann = members[0]
-    ann.run(line_of(GUIDE, "jetbridge stop"))
+    ann.run("jetbridge stop train")
     (ann.home / "mnist").mkdir()
     (ann.home / "mnist/train.py").write_text("import torch; print(torch.__version__)\n")
     ann.run(f"cd mnist; {line_of(GUIDE, 'jetbridge run')}")

@@ -37,7 +37,7 @@ def cancel(call: Call, uuid: str, number: int) -> None:
             raise Conflict(f"Job {number} of server {server.display_name} has ended already.")
         if entry.job.id == server.job.id:
             return _cancel_current(call, conn, facts, server.job)
-        jobs.cancel_listed(conn, server, entry.job)
+        jobs.cancel_listed(conn, call.context, server, entry.job)
         return None
 
     if operation := call.services.database.write(write):
@@ -78,5 +78,5 @@ def _give_place_to_next(call: Call, conn: Connection, facts: Facts, job: ServerJ
         return False
     duration = None if next_job.stated_seconds is None else format_duration(next_job.stated_seconds)
     server_durations.change_requested(call, conn, facts, duration)
-    jobs.cancel_for_next(conn, server, next_job)
+    jobs.cancel_for_next(conn, call.context, server, next_job)
     return True

@@ -128,7 +128,10 @@ def let_resume(call: Call, uuid: str) -> int:
         queue.lock(conn)  # no request gets a host meanwhile
         server = find(call, uuid, conn)
         if server.job is None or not server.has_queued_job:
-            raise Conflict(f"Server {server.display_name} has no job that waits for its turn.")
+            raise Conflict(
+                f"Server {server.display_name} is not in the queue for a job. Only the first job of its list can be"
+                " made to resume, and only before it starts."
+            )
         admit(call, conn, uuid, REPLACE_JOB)
         job_rows.save(conn, uuid, replace(server.job, resume=True))
         return server.job.number

@@ -31,7 +31,8 @@ def jobs(
     service: Service,
     name: own_servers.OptionalName = None,
     cancel: Annotated[
-        int | None, typer.Option(metavar="NUMBER", min=1, help="Cancel this job. The server's others go on.")
+        list[int] | None,
+        typer.Option(metavar="NUMBER", min=1, help="Cancel this job. The server's others go on. Repeatable."),
     ] = None,
     resume: Annotated[
         bool,
@@ -56,17 +57,17 @@ def jobs(
 
       jetbridge jobs train --json | jq '.[] | {number, exit_code, commit}'
     """
-    if cancel is not None and resume:
+    if cancel and resume:
         raise CliError("give either --cancel or --resume", USAGE)
-    if name is None and (cancel is not None or resume):
-        option = "--resume" if resume else f"--cancel {cancel}"
+    if name is None and (cancel or resume):
+        option = f"--cancel {cancel[0]}" if cancel else "--resume"
         raise CliError(f"name the job's server, as in `jetbridge jobs train {option}`", USAGE)
     client = service.connect()
     if name is None:
         _show(client.jobs.list(), None, as_json=as_json)
         return
     uuid = resolve(client, name, Others.REFUSE).id
-    if cancel is not None:
+    if cancel:
         _cancel(service, client, uuid, name, cancel, yes=yes, as_json=as_json)
     elif resume:
         _let_resume(client, uuid, name, as_json=as_json)
@@ -106,23 +107,33 @@ def _row(job: JobEntry) -> tuple[str | None, ...]:
     command = shlex.join(job["command"])
     if len(command) > _COMMAND_CHARACTERS:
         command = f"{command[:_COMMAND_CHARACTERS]}..."
-    state = state_of(job) + (", resumes" if job["resume"] and not job["ended"] else "")
-    return (str(job["number"]), state, *(time and table_time(time) for time in times), commit, command)
+    return (str(job["number"]), _state(job), *(time and table_time(time) for time in times), commit, command)
 
 
-def _cancel(service: Service, client: Client, uuid: str, name: str, number: int, *, yes: bool, as_json: bool) -> None:
-    job = job_result.job_of(client, uuid, name, number)
-    if not job["ended"]:
-        _require_consent(client, uuid, job, yes=yes)
-    if job["keep"] and job["state"] == "running":
-        _end_in_guest(service, uuid, name, job)
-    else:
-        client.jobs.cancel(uuid, number)
-    job = job_result.wait_for_end(client, uuid, name, job, is_quiet=as_json)
+def _state(job: JobEntry) -> str:
+    if job["state"] in ("interrupted", "not_run") and job["cause"]:
+        return f"{state_of(job)} ({job['cause']})"
+    return state_of(job) + (", resumes" if job["resume"] and not job["ended"] else "")
+
+
+def _cancel(
+    service: Service, client: Client, uuid: str, name: str, numbers: list[int], *, yes: bool, as_json: bool
+) -> None:
+    """Begin with the last, so that none starts because an earlier one was cancelled."""
+    chosen = [job_result.job_of(client, uuid, name, number) for number in sorted(set(numbers), reverse=True)]
+    for job in chosen:
+        if not job["ended"]:
+            _require_consent(client, uuid, job, yes=yes)
+        if job["keep"] and job["state"] == "running":
+            _end_in_guest(service, uuid, name, job)
+        else:
+            client.jobs.cancel(uuid, job["number"])
+    ended = [job_result.wait_for_end(client, uuid, name, job, is_quiet=True) for job in reversed(chosen)]
     if as_json:
-        print_json(job)
-    else:
-        typer.echo(f"Job {number} of server {cell(name)}: {cell(job['message'])}")
+        print_json(ended)
+        return
+    for job in ended:
+        typer.echo(f"Job {job['number']} of server {cell(name)}: {cell(job['message'])}")
 
 
 def _require_consent(client: Client, uuid: str, job: JobDetail, *, yes: bool) -> None:

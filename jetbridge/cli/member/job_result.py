@@ -99,14 +99,11 @@ def report_submitted(client: Client, uuid: str, key: str, job: JobDetail, *, wai
     is_listed = current is not None and current["number"] < job["number"]
     if as_json:
         print_json(job)
-    elif is_listed:
-        typer.echo(f"Job {job['number']} is added. Server {cell(key)} runs it after its earlier jobs.")
+    else:
+        added = f"Job {job['number']} is added. Server {cell(key)} runs it after its earlier jobs."
+        typer.echo(added if is_listed else _submission(key, job))
         typer.echo(f"  State:   {command_for('jobs', key)}\n  Output:  {_logs_command(key, job)} --follow")
         typer.echo(f"  Cancel:  {_cancel_command(key, job)}")
-    else:
-        typer.echo(_submission(key, job))
-        typer.echo(f"  State:   jetbridge list\n  Output:  {command_for('logs', key)} --follow")
-        typer.echo(f"  Cancel:  {_cancel_command(key, job) if job['keep'] else command_for('stop', key)}")
     return not is_listed
 
 

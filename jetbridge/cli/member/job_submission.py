@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 import sys
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
@@ -12,7 +13,7 @@ from jetbridge.cli.member import job_result
 from jetbridge.cli.member.guest_program import GuestProgram
 from jetbridge.cli.shared import own_servers, running_jobs, watch
 from jetbridge.cli.shared.failures import CliError
-from jetbridge.cli.shared.output import cell
+from jetbridge.cli.shared.output import cell, warn
 from jetbridge.cli.shared.sentences import said
 from jetbridge.client.lost_replies import OutcomeUnknown
 
@@ -51,6 +52,22 @@ class Request:
 def submit(service: Service, client: Client, uuid: str, request: Request) -> JobDetail:
     if request.keep:
         return _start_and_keep(service, client, uuid, request)
+    open_before = [job["number"] for job in client.jobs.list(uuid) if not job["ended"]] if request.replace else []
+    job = _submit(service, client, uuid, request)
+    if open_before:
+        _tell_of_replaced(client, uuid, open_before)
+    return job
+
+
+def _tell_of_replaced(client: Client, uuid: str, open_before: list[int]) -> None:
+    replaced = [job for job in client.jobs.list(uuid) if job["number"] in open_before and job["cause"] == "replaced"]
+    if not replaced:
+        warn(f"nothing was replaced, because no job waited. Job {open_before[0]} had begun, and was left alone")
+    for job in replaced:
+        watch.tell(f"This replaces job {job['number']}: {shlex.join(job['command'])[:200]}")
+
+
+def _submit(service: Service, client: Client, uuid: str, request: Request) -> JobDetail:
     try:
         return _queue(client, uuid, request)
     except CliError as error:

@@ -42,8 +42,8 @@ def stop(
     Its files stay, and `jetbridge start` brings it back. Programs that run in
     it are ended. If the server waits for a start, it leaves the queue.
     A server that was shut down in another way gives back what it still holds.
-    It cancels all of the server's jobs. It asks first if that interrupts a job
-    or cancels several, or if the server is someone else's.
+    It cancels all of the server's jobs. On a terminal, it asks first if that
+    interrupts a job or cancels several, or if the server is someone else's.
 
     [bold]Examples[/bold]
 

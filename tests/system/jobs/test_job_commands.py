@@ -332,16 +332,18 @@ def test_a_member_lists_reads_and_cancels_experiments_with_their_commits(site, t
         assert "the 3 jobs behind job 1" in site.type("stop", "train", answers="n\n", code=1).err
     site.type("jobs", "train", "--cancel", "3", user="ali", code=2)
 
-    site.type("jobs", "train", "--cancel", "3")
-    site.type("jobs", "train", "--cancel", "1", "--yes")
+    assert "This replaces job 4: true" in site.type("run", "train", "--replace", "--", "true").err
+    site.type("jobs", "train", "--cancel", "1", "--cancel", "3", "--yes", user="ali")
     site.type("logs", "train", "--job", "2", "--wait", code=1)
     site.type("logs", "train", "--wait")
     rows = site.type("jobs", "train").out.splitlines()[1:]
-    assert [row.split()[1] for row in rows] == ["interrupted", "failed", "not", "succeeded"]
+    assert [row.split()[1] for row in rows] == ["interrupted", "failed", "not", "not", "succeeded"]
+    told = site.type("notices").out
+    assert [text in told for text in ("Job 2 failed", "Job 3 was not run", "Job 5 succeeded")] == [True] * 3
     assert (f"{commit} " in rows[0], f"{commit}+" in rows[1]) == (True, True)
-    assert len(json.loads(site.type("jobs", "--json", user="ali").out)) == 4
+    assert len(json.loads(site.type("jobs", "--json", user="ali").out)) == 5
     assert "has no jobs" in site.type("jobs", user="bo").err
-    site.type("logs", "train", "--job", "5", code=3)
+    site.type("logs", "train", "--job", "6", code=3)
 
 
 @pytest.mark.parametrize("options", [["--env", "UNSET_NAME"], ["--env", "s3-cret"], ["--keep", "--resume"]])
