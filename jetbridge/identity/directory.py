@@ -251,7 +251,8 @@ class UserDirectory:
                 _require_another_admin(accounts, before)
             if changes:
                 edit.store(after)
-            edit.set_expiry(after.name, expires)
+            if expires is not None:  # another role or project leaves an account in its rule's care
+                edit.set_expiry(after.name, expires)
             return edit.accounts()[after.name]
 
         return self.edit(updated)

@@ -23,8 +23,12 @@ def parse_expiry(text: str, now: datetime) -> datetime | None:
         return None if word == NEVER else now.replace(microsecond=0)
     try:
         moment = read_time(text)
-    except ValueError as error:
-        raise Invalid(f"Invalid expiry date {text!r}: {error}. Or write a date alone, {NOW} or {NEVER}.") from None
+    except ValueError:
+        example = f"{now.year + 1}-06-30"
+        raise Invalid(
+            f"Invalid expiry date {text!r}. Write a date such as {example}, a time such as {example}T18:00:00Z,"
+            f" {NOW} or {NEVER}."
+        ) from None
     if not set(word) & set(" t:"):
         moment = datetime.combine(moment.date(), _END_OF_DAY)
     if moment <= now:
@@ -72,6 +76,7 @@ def require_access(user: Principal, now: datetime) -> None:
         )
     raise AccessEnded(
         f"The account {user.user_name} expired at {user.end.at:%Y-%m-%dT%H:%M:%SZ}. Ask an administrator for a later date."
+        " If your group has got one, sign in to the web console with single sign-on."
     )
 
 

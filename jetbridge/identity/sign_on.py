@@ -73,7 +73,12 @@ def _require_rule(edit: Edit, person: Person, rules: Mapping[str, AdmissionRule]
     if rule := claims.best_rule(rules.values(), person, edit.now):
         return rule
     compared = {rule.claim: person.values(rule.claim) for rule in rules.values()}
-    logger.warning("No rule in force admits subject %a, whose claims are %.2000a", person.subject, compared)
+    logger.warning(
+        "No rule in force admits subject %a, whose claims are %.2000a. The provider has sent these: %.2000a",
+        person.subject,
+        compared,
+        sorted(person.claims),
+    )
     raise Forbidden(
         "You have signed in, but no rule admits you here now. Ask an administrator for an invitation. If you have a"
         " password here, sign in with it, and link your account on the Account page."
@@ -92,12 +97,23 @@ def _follow_rules(edit: Edit, person: Person, user: Principal, rules: Mapping[st
         if key == term.rule_id or (rule.project or user.user_name) == user.project_name
     }
     rule = claims.best_rule(fitting.values(), person, edit.now)
-    is_withdrawn, has_expired = term.rule_id not in rules, last_day(term.expires_at) <= edit.now
+    is_withdrawn = term.rule_id not in rules
     if rule is None:
-        if not (is_withdrawn or has_expired):
+        if not _is_left_as_it_is(edit, person, term, is_withdrawn=is_withdrawn):
             _require_rule(edit, person, fitting)
     elif not is_withdrawn or last_day(rule.expires_at) > last_day(term.expires_at):
         _follow(edit, term, rule)
+
+
+def _is_left_as_it_is(edit: Edit, person: Person, term: Term, *, is_withdrawn: bool) -> bool:
+    """Return whether an account that no rule admits needs no refusal here: it has expired, or its rule was withdrawn.
+
+    A withdrawal must not bring back those who had left the rule's group.
+    """
+    if last_day(term.expires_at) <= edit.now:
+        return True
+    own_rules = admittance.rules(edit.conn, id=term.rule_id).values()
+    return is_withdrawn and any(rule.value in person.values(rule.claim) for rule in own_rules)
 
 
 def _follow(edit: Edit, term: Term, rule: AdmissionRule) -> None:

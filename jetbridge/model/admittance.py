@@ -38,7 +38,7 @@ def link_id(issuer: str, subject: str) -> str:
 
 @dataclass(frozen=True)
 class Term:
-    """A user's expiry date. It follows the rule ``rule_id`` until an admin changes the user.
+    """A user's expiry date. It follows the rule ``rule_id`` until an admin gives the user a date or an invitation.
 
     ``ended_at`` is the last end of access that the service has seen pass.
     """

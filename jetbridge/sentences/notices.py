@@ -142,8 +142,8 @@ _FOR_OWNERS = {
 
 _LEFT = (
     "User {user} [was removed{removed:if}|has had no access since {ended:time}|has changed project], and has left {things}"
-    " behind. `jetbridge user reassign {user:argument}` frees the GPUs[. With `--to USER`, a colleague gets the servers"
-    "{removed:if}|, after `jetbridge user remove {user:argument}`{ended:if}]"
+    " behind. [Stop the servers of `jetbridge user show {user:argument}`{ended:if}"
+    "|`jetbridge user reassign {user:argument}` frees the GPUs][. With `--to USER`, a colleague gets the servers{removed:if}]"
 )
 
 _BACKUP_LOG = "See `journalctl -u jetbridge-backup`"

@@ -75,7 +75,7 @@ def current(conn: Connection, newest_first: Sequence[Notice], user_id: str, now:
     events = [(each, uuid) for each in shown if each.kind not in LASTING for uuid in each.server_ids]
     requested = notices.last_requests(conn, [uuid for _, uuid in events], user_id)
     outdated = {each.id for each, uuid in events if requested.get(uuid, datetime.min) > each.created_at}
-    outdated -= _of_present_lists(conn, [each for each in shown if each.id in outdated])
+    outdated -= _of_present_lists(conn, shown)
     return _without_replaced_cards(conn, [each for each in shown if each.id not in outdated])
 
 

@@ -363,9 +363,13 @@ def test_accounts_follow_their_rule_while_it_fits_them(site):
     admit("groups=spring", "2090-06-30")
     keys = {name: site.key(site.sign_on(site.provider.add(name, "spring"))[1]) for name in ("stays", "drops", "barred")}
     site.admin("PATCH", "users/barred", expires_at="now")
+    site.admin("PATCH", "users/stays", roles=["member"])
     assert admit("groups=spring", "2090-07-31")["users"] == ["drops", "stays"]
     assert site.users()["stays"]["expires_at"] == "2090-07-31T23:59:59Z"
     assert "no rule admits" in site.refusal(site.provider.add("drops"))
+    site.admin("DELETE", "sign-on/rules?rule=groups=spring")
+    assert "no rule admits" in site.refusal("drops")
+    assert site.sign_on("stays")[0]["name"] == "stays"
 
     admit("groups=spring", "now")
     assert "no rule admits" in site.refusal(site.provider.add("late", "spring"))

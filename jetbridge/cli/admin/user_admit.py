@@ -104,4 +104,5 @@ def _print_rule(rule: AdmissionRuleView, as_json: bool) -> None:
     until = f"until {local_time(rule['expires_at'])}" if rule["expires_at"] else "without an expiry date"
     typer.echo(cell(f"{rule['rule']} admits people as members of {where}, {until}"))
     if rule["users"]:
-        note(f"it has admitted {counted(len(rule['users']), 'user')}. Expired ones get a later date when they sign in")
+        users = counted(len(rule["users"]), "user")
+        note(f"that also applies to its {users}. An expired one gets a later date by signing in to the web console")

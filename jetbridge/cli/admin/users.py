@@ -162,7 +162,8 @@ def set_access(
 ) -> None:
     """Change a user's project, roles or expiry date. Servers and volumes stay in the old project until `user reassign`.
 
-    An expired user cannot log in, and their queued work is cancelled. Nothing is deleted, so a later date undoes it.
+    An expired user cannot log in, and their queued work is cancelled. Nothing is deleted, and a later date restores the access.
+    A user with a date of their own no longer follows the rule of single sign-on that admitted them.
 
     [bold]Examples[/bold]
 
@@ -295,9 +296,9 @@ def list_users(
         for row, each in zip(rows, found, strict=True):
             row.extend([each["status"], table_time(each["invitation_expires_at"])])
     if any(each.get("linked") or each.get("access_ends_at") for each in found):
-        columns += ["login", "access_ends_at"]
+        columns += ["login", "expires_at", "access_ends_at"]
         for row, each in zip(rows, found, strict=True):
-            row.extend([_ways_in(each), table_time(each["access_ends_at"])])
+            row.extend([_ways_in(each), table_time(each["expires_at"]), table_time(each["access_ends_at"])])
     print_table(columns, rows, empty="no users")
 
 
