@@ -42,9 +42,9 @@ def package_folder() -> Path:
             package(folder, name, _VERSION)
         _download_debs(folder, root, "python3-venv")
         (folder / "Packages").write_bytes(run(["dpkg-scanpackages", "."], cwd=folder))
-        python = (root / "usr/bin/python3").readlink().name.removeprefix("python")
-        wheels = ["--only-binary=:all:", f"--python-version={python}", f"--dest={folder}", "jupyterlab", "pip"]
-        run([sys.executable, "-m", "pip", "download", *wheels])
+        # pip chooses dependencies for the Python that runs it. The root has this machine's Debian release.
+        wheels = ["--only-binary=:all:", f"--dest={folder}", "jupyterlab", "pip"]
+        run([sys.executable, "-m", "pip", "--python=/usr/bin/python3", "download", *wheels])
 
     return built("recipe-packages", _inputs(), build)
 
