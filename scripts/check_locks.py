@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 ROOT = Path(__file__).parents[1]
-PYTHONS = ("3.11", "3.12", "3.13", "3.14")
+PYTHONS = ("3.11", "3.12", "3.13", "3.14", "3.15")
 LOCKS = {
     "requirements.lock": ("pyproject.toml", "--extra", "dev"),
     "requirements-demo.lock": ("pyproject.toml", "--group", "build"),

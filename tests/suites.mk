@@ -127,7 +127,8 @@ mutants: $(VENV)/.test ## Planted faults that a test must detect
 parts: $(VENV)/.servers $(VENV)/.lab $(VENV)/.console
 	@for part in $(subst +, ,$(ALSO)); do scripts/setup $$part || exit 1; done
 
+# Nova needs NumPy, of which no release serves all of our Pythons.
 lock-peers: setup ## No tests: writes the lock files of Nova and of the OpenStack releases anew
-	$(LOCK) -o tests/peer/requirements.lock tests/peer/requirements.in
+	$(subst fewest,requires-python,$(LOCK)) -o tests/peer/requirements.lock tests/peer/requirements.in
 	for input in tests/*/releases/*.in; do \
 		$(LOCK) $$(sed -n 's/^# date: /--exclude-newer /p' $$input) -o $${input%.in}.lock $$input || exit 1; done
