@@ -267,6 +267,8 @@ def administration(line):
     line.visit(f"servers/{server}?tab=jobs")
     line.run("Add a job", {"Command": "true"})
     line.run("Cancel: job 2")
+    button(line.page, "Details: job 1").click()
+    button(line.page, "Close").click()
     line.visit(f"hosts/{host}/drain")
     line.open("Drain").get_by_label("Wait for the jobs to end").check()
     line.confirm()
