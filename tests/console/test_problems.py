@@ -1,5 +1,7 @@
 """Each problem shows in `status`, in the console, in the admins' notices and in the metrics, and then goes."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -16,10 +18,15 @@ WITHOUT_NOTICE = (
 )
 
 
+def steady(text):
+    """Other programs change the real disk's free space between two readings."""
+    return re.sub(r"[\d.]+ GiB of", "some GiB of", text)
+
+
 def printed(site, capsys):
     capsys.readouterr()
     assert site.command_line("status") == 0
-    return " ".join(capsys.readouterr().out.split())
+    return steady(" ".join(capsys.readouterr().out.split()))
 
 
 def on_the_first_page(browser, site):
@@ -30,7 +37,7 @@ def on_the_first_page(browser, site):
         submit_password(page, "admin", "secret")
         card = page.locator(".card", has=page.get_by_role("heading", name="Needs attention"))
         expect(card).to_be_visible()
-        return card.text_content()
+        return steady(card.text_content())
 
 
 @pytest.mark.parametrize("kind", [kind.value for kind in RULES])
@@ -38,7 +45,7 @@ def test_a_problem_shows_in_all_four_places_and_goes(kind, start, browser, capsy
     with CASES[kind](start) as site:
         [problem] = site.listed_problems(kind)
         title, sentence = problem["title"], problem["sentence"]
-        words = sentence["parts"][0].strip()
+        words = steady(sentence["parts"][0].strip())
         assert all(str(sentence["fields"].get(name, "")) in sentence["text"] for name in ("detail", "host"))
         assert f"{problem['severity']} {words}" in printed(site, capsys)
         assert title + words.replace("`", "") in on_the_first_page(browser, site)
