@@ -20,8 +20,12 @@ from jetbridge.cli.shared.times import table_time
 if TYPE_CHECKING:
     from jetbridge.client.api import Client
     from jetbridge.views.jobs import JobDetail, JobEntry
+    from jetbridge.views.states import JobStateName
 
 _OPTIONAL = ("SUBMITTED", "STARTED")
+_UNFINISHED: tuple[JobStateName, ...] = ("interrupted", "not_run")
+_WHILE_STARTING = ("refused.busy", "refused.not_waiting")
+"""The refusals of a cancel between the queue and the guest's boot."""
 _COMMIT_CHARACTERS = 8
 _COMMAND_CHARACTERS = 200
 
@@ -32,7 +36,7 @@ def jobs(
     name: own_servers.OptionalName = None,
     cancel: Annotated[
         list[int] | None,
-        typer.Option(metavar="NUMBER", min=1, help="Cancel this job. The server's others go on. Repeatable."),
+        typer.Option(metavar="NUMBER", help="Cancel this job. The server's others go on. Repeatable."),
     ] = None,
     resume: Annotated[
         bool,
@@ -111,7 +115,7 @@ def _row(job: JobEntry) -> tuple[str | None, ...]:
 
 
 def _state(job: JobEntry) -> str:
-    if job["state"] in ("interrupted", "not_run") and job["cause"]:
+    if job["state"] in _UNFINISHED and job["cause"]:
         return f"{state_of(job)} ({job['cause']})"
     return state_of(job) + (", resumes" if job["resume"] and not job["ended"] else "")
 
@@ -127,13 +131,25 @@ def _cancel(
         if job["keep"] and job["state"] == "running":
             _end_in_guest(service, uuid, name, job)
         else:
-            client.jobs.cancel(uuid, job["number"])
+            _cancel_when_possible(client, uuid, job["number"])
     ended = [job_result.wait_for_end(client, uuid, name, job, is_quiet=True) for job in reversed(chosen)]
     if as_json:
         print_json(ended)
         return
     for job in ended:
         typer.echo(f"Job {job['number']} of server {cell(name)}: {cell(job['message'])}")
+
+
+def _cancel_when_possible(client: Client, uuid: str, number: int) -> None:
+    for server in watch.views(client, uuid):
+        try:
+            client.jobs.cancel(uuid, number)
+        except CliError as error:
+            is_starting = error.sentence is not None and error.sentence["code"] in _WHILE_STARTING
+            if not is_starting or server["task_state"] is None:
+                raise
+        else:
+            return
 
 
 def _require_consent(client: Client, uuid: str, job: JobDetail, *, yes: bool) -> None:
