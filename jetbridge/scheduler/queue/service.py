@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import logging
 import threading
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -22,6 +22,7 @@ from jetbridge.db.engine import Database
 from jetbridge.db.queue import Entry
 from jetbridge.errors import ClaimLost, WaitEnded
 from jetbridge.model.operation import Operation
+from jetbridge.model.server import Server
 from jetbridge.model.time_limit import format_duration
 from jetbridge.model.timeouts import pinning_seconds
 from jetbridge.model.visit import VisitEnd
@@ -133,6 +134,7 @@ class QueueService:
         for server, operations in stops.items():
             changed += operations
             stopping = servers.get_many(conn, [each.instance_uuid for each in operations if each]).values()
+            _put_before_borrowers(conn, view.entries[server], stopping, now)
             exit_seconds = pinning_seconds(max((each.flavor.memory_mb for each in stopping), default=0))
             handed_over = now + timedelta(seconds=view.state.rules.turnover + exit_seconds)
             if any(operations) and (view.entries[server].expires_at or datetime.max) < handed_over:
@@ -171,6 +173,13 @@ def _end_visits_in_the_way(conn: Connection, view: QueueView, entry: Entry) -> l
     if visited:
         queue.grant(conn, entry.instance_uuid, entry.compute_node_id, now)
     return [visits.end_of_server(conn, uuid, VisitEnd.ROOM) for uuid in visited]
+
+
+def _put_before_borrowers(conn: Connection, entry: Entry, stopping: Iterable[Server], now: datetime) -> None:
+    """A borrower returns to its old place. From there it could take back the devices that it frees for this request."""
+    places = [server.loan_protected_at or now for server in stopping if server.borrows]
+    if places and (entry.protected_at or datetime.max) >= min(places):
+        queue.protect(conn, entry.instance_uuid, min(places) - timedelta(microseconds=1))
 
 
 def _has_effect(plan: Plan) -> bool:
