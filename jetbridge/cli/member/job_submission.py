@@ -138,7 +138,8 @@ def _start_and_keep(service: Service, client: Client, uuid: str, request: Reques
 def _ask_to_start(client: Client, uuid: str, request: Request) -> None:
     effect = f"Server {cell(request.name)} is running. The job starts now, and the server stops after it. {_ENDS_TOO}"
     if request.resume:
-        effect += " If the turn ends first, the job goes on at the next."
+        turn = f"A turn lasts at most {cell(request.duration)}. If it" if request.duration else "If the turn"
+        effect += f" {turn} ends first, the job goes on at the next."
     elif request.duration:  # it replaces the present deadline, or is refused
         effect += f" If the job still runs after {cell(request.duration)}, the server is stopped, and keeps its disk."
     elif deadline := own_servers.deadline_remark(client, uuid):
