@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from itertools import islice
 from typing import NamedTuple
 
 from jetbridge.db import competitors, quota_usage, request_specs, reservation_members, servers
@@ -17,6 +18,8 @@ from jetbridge.reasons import OTHER_DEVICES
 from jetbridge.rpc.payloads import Freed
 
 MAX_EXAMINED = 100
+MAX_UNSEEN = 16
+"""The advice only says whether other projects have competitors, so a sample of those is enough."""
 MAX_TRIED = 8
 """The competitors whose release is tried, of those that the caller sees. Each trial plans the whole queue."""
 MAX_TRIED_UNSEEN = 3
@@ -56,17 +59,28 @@ def is_stopped(server: Server) -> bool:
 
 
 def _holders(conn: Connection, context: RequestContext, spec: RequestSpec, *, of_devices: bool) -> list[Server]:
-    uuids = [
-        uuid
-        for project in (context.project, None)
-        for uuid in competitors.find(
+    def examined(project: str | None) -> list[str]:
+        uuids = competitors.find(
             conn, project_id=project, host=spec.force_host, with_devices=of_devices, limit=MAX_EXAMINED
         )
-        if uuid != spec.instance_uuid
-    ]
-    if of_devices and uuids:
-        kinds = quota_usage.device_kinds(conn)
-        requested = devices_of(demand.of_server(spec, kinds))
-        held = request_specs.get_many(conn, uuids)
-        uuids = [uuid for uuid, each in held.items() if requested & demand.of_server(each, kinds)]
-    return list(servers.get_many(conn, list(dict.fromkeys(uuids))).values())
+        return [uuid for uuid in uuids if uuid != spec.instance_uuid]
+
+    def competing(uuids: Sequence[str]) -> Iterator[str]:
+        return _with_same_devices(conn, spec, uuids) if of_devices else iter(uuids)
+
+    own = examined(context.project)
+    others = [uuid for uuid in examined(None) if uuid not in own]
+    most_others = None if context.project_scope is None else MAX_UNSEEN
+    return list(servers.get_many(conn, [*competing(own), *islice(competing(others), most_others)]).values())
+
+
+def _with_same_devices(conn: Connection, spec: RequestSpec, uuids: Sequence[str]) -> Iterator[str]:
+    """Yield the servers that have a kind of the requested devices. Their requests are read only as they are needed."""
+    if not uuids:
+        return
+    kinds = quota_usage.device_kinds(conn)
+    requested = devices_of(demand.of_server(spec, kinds))
+    for start in range(0, len(uuids), MAX_UNSEEN):
+        batch = uuids[start : start + MAX_UNSEEN]
+        held = request_specs.get_many(conn, batch)
+        yield from (uuid for uuid in batch if uuid in held and requested & demand.of_server(held[uuid], kinds))
