@@ -10,6 +10,7 @@ from __future__ import annotations
 from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from copy import copy
 from dataclasses import replace
 from functools import lru_cache
 from math import inf
@@ -31,6 +32,9 @@ class _StepFunction:
 
     def __init__(self, times: list[float], values: list[int]) -> None:
         self.times, self.values = times, values
+
+    def copy(self) -> _StepFunction:
+        return _StepFunction(list(self.times), list(self.values))
 
     def at(self, time: float) -> int:
         return self.values[bisect_right(self.times, time) - 1]
@@ -79,6 +83,13 @@ class Calendar:
         self.bookings.remove(booking)
         for resource, steps in self._steps.items():
             steps.add(self.cards.taken(booking.demand, resource), booking.start, booking.end)
+
+    def copy(self) -> Calendar:
+        """Return a calendar with bookings of its own. What follows from the holds is computed once for both."""
+        twin = copy(self)
+        twin.bookings = list(self.bookings)
+        twin._steps = {resource: steps.copy() for resource, steps in self._steps.items()}
+        return twin
 
     def with_hold(self, hold: Hold) -> Calendar:
         return Calendar(self.host, [*self.holds, hold], self.bookings, self.yielding)
@@ -229,6 +240,14 @@ class Calendar:
         """Return the promises that the scheduler would not keep, including those to servers that have yet to claim."""
         in_order = replay.unkept(self.bookings) if (replay := self._replay()) else ()
         return Counter([*in_order, *(each for each, _ in self._refused_in_reverse())])
+
+    def keeps_all_bookings(self) -> bool:
+        """Return whether the counts and the scheduler allow every dated booking, even if each takes its worst case."""
+        for booking in self.bookings:
+            resources = self.cards.required(booking.demand)
+            if any(self.min_free(resource, booking.start, booking.end) < 0 for resource in resources):
+                return False
+        return not self._refused()
 
     def lacks_devices(self, new: Booking) -> bool:
         """Return whether an undated booking would find its devices taken, or in places where it cannot use them."""

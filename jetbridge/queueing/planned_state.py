@@ -41,7 +41,7 @@ def _copied(value: Any, copies: dict[int, Any]) -> Any:
     if kind is list or kind is set:
         return kind(_copied(item, copies) for item in value)
     if kind is Calendar:
-        return Calendar(value.host, value.holds, value.bookings, value.yielding)
+        return value.copy()
     if kind not in _CHANGEABLE:
         return value
     if id(value) not in copies:

@@ -10,6 +10,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from math import inf
+from types import MappingProxyType
 from typing import NamedTuple
 
 from jetbridge.queueing import groups
@@ -124,9 +125,7 @@ class Planner:
         """Start the request, or end the loans that are in its way, however far back in the queue it is."""
         if self._start_on_best(request, self._open_hosts(request, obstacles)):
             return True
-        lending = obstacles.keys() & self.table.borrowers.values() if self.table.borrowers else ()
-        has_room = (self.calendar(request, host).has_room(request.shape.demands[host]) for host in lending)
-        if request.preemptible or not any(has_room):
+        if not self.has_room_without_borrowers(request, obstacles):
             return False
         if (promise := self.soonest(request, before=self.soon)) is None:
             return False
@@ -134,8 +133,15 @@ class Planner:
         self.book(request, promise)
         return True
 
+    def has_room_without_borrowers(self, request: Request, hosts: Iterable[str]) -> bool:
+        """Return whether one of the hosts has a borrower, and by the counts room for the request once that has left."""
+        if request.preemptible or not self.table.borrowers:
+            return False
+        lending = set(self.table.borrowers.values()).intersection(hosts)
+        return any(self.calendar(request, host).has_room(request.shape.demands[host]) for host in lending)
+
     def _hold_back(self, request: Request, obstacles: Obstacles) -> None:
-        self.held_back[request.server] = obstacles
+        self.held_back[request.server] = MappingProxyType(obstacles)  # the copies of a plan share it
         if self._on_held_back is not None:
             self._on_held_back(self, request)
 

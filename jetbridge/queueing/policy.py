@@ -160,7 +160,7 @@ def _admit_to_slot(planner: Planner, request: Request, slot: Slot) -> Admission 
 
 
 def _would_preempt(planner: Planner, request: Request, slot: Slot | None = None) -> bool:
-    promise = planner.soonest(request, slot)
+    promise = planner.soonest(request, slot) if planner.table.preemption else None
     return promise is not None and bool(promise.victims)
 
 

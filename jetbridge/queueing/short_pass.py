@@ -34,7 +34,7 @@ class ShortPass:
         self._in_slots: dict[str, Request] = {}
 
     def run(self) -> None:
-        if self.planner.table.slots and any(map(self._has_slot, self._kinds)):
+        if self.planner.slots.has_usable_by(self.planner.table.turnover) and any(map(self._has_slot, self._kinds)):
             for request in list(self):
                 if self.planner.start_in_reservation(request):
                     self._in_slots[request.server] = request

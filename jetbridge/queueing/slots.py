@@ -37,6 +37,10 @@ class OpenSlots:
 
         return sorted((slot for slot in self._open if may_use(request, slot)), key=preference)
 
+    def has_usable_by(self, time: float) -> bool:
+        """Return whether any request could use a slot by this time."""
+        return any(slot.start <= time or slot.holder is not None for slot in self._open)
+
     def take(self, slot: Slot) -> None:
         self._open.remove(slot)
 

@@ -5,7 +5,7 @@ The package's docstring defines the terms.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from math import ceil, inf
@@ -54,20 +54,25 @@ class Timetable:
         self.now, self.turnover, self._longest_run = state.now, state.rules.turnover, state.rules.longest_run
         self.hosts = {host.name: host for host in state.hosts if host.available}
         self._reservations = {each.id: each for each in state.reservations if each.end > state.now}
-        self._holds: dict[str, list[Hold]] = {}
         self._firm: dict[str, Calendar] = {}
         self._actual: dict[str, Calendar] = {}
         self._members: dict[str, list[Holder]] = {}  # by server
-        self._claims = {(each.server, each.host) for each in state.holders}
+        self._claims = frozenset((each.server, each.host) for each in state.holders)
         down = {host.name for host in state.hosts if host.down}
         for holder in state.holders:
-            self._holds.setdefault(holder.host, []).append(Hold(holder, self.free_at(holder)))
             if holder.reservation is not None and holder.host not in down:
                 self._members.setdefault(holder.server, []).append(holder)
+        self._holds = self._holds_by_host(state.holders)
         self.preemption = any(each.preemptible for servers in (state.holders, state.waiting) for each in servers)
         self.borrowers = _borrowers(state)
         self.slots = {name: self._slots(each) for name, each in self._reservations.items()}
         self._enter_reservations()
+
+    def _holds_by_host(self, holders: Sequence[Holder]) -> dict[str, tuple[Hold, ...]]:
+        holds: dict[str, list[Hold]] = {}
+        for holder in holders:
+            holds.setdefault(holder.host, []).append(Hold(holder, self.free_at(holder)))
+        return {host: tuple(on_host) for host, on_host in holds.items()}
 
     def seconds(self, time: datetime) -> float:
         return (time - self.now).total_seconds()
@@ -206,7 +211,7 @@ class Timetable:
     def _enter_reservations(self) -> None:
         """Keep each slot on its host if possible, older reservations first. Only then move the others."""
         slots = [slot for each in self.slots.values() for slot in each]
-        displaced = [slot for slot in slots if not self._enter(slot, slot.host)]
+        displaced = self._enter_in_place(slots)
         for slot in [each for each in slots if each.holder is not None]:
             self._carry_on(slot)
         for slot in displaced:
@@ -221,6 +226,26 @@ class Timetable:
         for slot in displaced:
             if slot.missing:
                 self.book(slot)  # so that the reservation gets the devices when they are back in service
+
+    def _enter_in_place(self, slots: Sequence[Slot]) -> list[Slot]:
+        """Book each slot on its own host, and return those that have no room there."""
+        by_host: dict[str, list[Slot]] = {}
+        for slot in slots:
+            by_host.setdefault(slot.host, []).append(slot)
+        entered = {host for host, on_host in by_host.items() if self._enter_together(host, on_host)}
+        return [slot for slot in slots if slot.host not in entered and not self._enter(slot, slot.host)]
+
+    def _enter_together(self, host: str, slots: Sequence[Slot]) -> bool:
+        """Book all of a host's slots, or none. They nearly always fit, and one check costs as much as that of the last."""
+        if len(slots) < 2 or any(slot.holder or self.whole_place(slot, host, slot.start) is None for slot in slots):
+            return False
+        for slot in slots:
+            self.book(slot)
+        if self.firm(host).keeps_all_bookings():
+            return True
+        for slot in slots:
+            self.unbook(slot)
+        return False
 
     def _enter(self, slot: Slot, host: str | None) -> bool:
         """Book the slot on the host if it has room."""

@@ -130,7 +130,7 @@ def _obstacle(
         return error.sentence
     if result["placeable"]:
         return Sentence.of("busy.some", fitting=result["placeable"], servers=count)
-    return shortages.find(call.services, call.context, [spec])[0] or shortages.NO_ROOM
+    return shortages.find(call.services, call.context, [spec], shared=True)[0] or shortages.NO_ROOM
 
 
 @router.get("/hosts/{host}/doctor", dependencies=[needs("jetbridge:hosts:scan")], **returns(DoctorReport))

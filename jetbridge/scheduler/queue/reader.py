@@ -197,7 +197,7 @@ class StateReader:
         if not specs:
             return view
         kinds, granted = dict(view.kinds), self._granted_hosts(view.entries)
-        requests = {uuid: kinds[entry.shape] for uuid, entry in view.entries.items()}
+        requests = {}
         with self._database.read() as conn:
             asked = []
             for spec in specs:
@@ -205,8 +205,7 @@ class StateReader:
                 kinds[key] = _sharing_shape(self._kind(conn, key, spec, excluded, granted), kinds.get(key))
                 requests[spec.instance_uuid] = kinds[key]
                 asked.append(kinds[key])
-            on_hosts, has_reservations = _current_servers(view.models.values()), bool(view.reservations)
-            servers = self._servers(conn, view.state.now, on_hosts, requests, has_reservations=has_reservations)
+            servers = self._with_requests(conn, view.servers, _current_servers(view.models.values()), requests)
         return view._replace(asked=tuple(asked), kinds=kinds, servers=servers)
 
     def _read(
@@ -280,16 +279,27 @@ class StateReader:
         *,
         has_reservations: bool,
     ) -> Servers:
-        movable = [on_hosts[uuid] for uuid, kind in requests.items() if _may_move(kind) and uuid in on_hosts]
-        return Servers(
+        servers = Servers(
             now,
             frozenset(uuid for uuid, server in on_hosts.items() if server.footprint is Footprint.FULL),
             queue_inputs.timers(conn),
             reservation_members.read(conn, now) if has_reservations else {},
             queue_inputs.in_operation(conn, RELEASING_OPERATIONS),
-            self._copy_seconds(conn, movable, now),
-            queue_inputs.limits(conn, list(requests)),
-            loans.candidates(conn, [uuid for uuid in requests if uuid in on_hosts]),
+        )
+        return self._with_requests(conn, servers, on_hosts, requests)
+
+    def _with_requests(
+        self, conn: Connection, servers: Servers, on_hosts: Mapping[str, Server], requests: Mapping[str, RequestKind]
+    ) -> Servers:
+        """Add what the policy must know of the servers that have these requests."""
+        movable = [on_hosts[uuid] for uuid, kind in requests.items() if _may_move(kind) and uuid in on_hosts]
+        copy_seconds = {uuid: seconds for uuid, seconds in servers.copy_seconds.items() if uuid not in requests}
+        candidates = loans.candidates(conn, [uuid for uuid in requests if uuid in on_hosts])
+        return replace(
+            servers,
+            copy_seconds={**copy_seconds, **self._copy_seconds(conn, movable, servers.now)},
+            limits={**servers.limits, **queue_inputs.limits(conn, list(requests))},
+            candidates={**servers.candidates, **candidates},
         )
 
     def _update_hosts(self, conn: Connection, fleet: Fleet) -> None:

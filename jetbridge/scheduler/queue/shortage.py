@@ -193,7 +193,7 @@ class Shortages:
 
     def _beside_free_devices(self, request: Request, hosts: list[str]) -> Sentence:
         """Say what keeps the request from the hosts that have its devices free."""
-        if self._waits_only_for_borrowers(request, hosts):
+        if self._planner.has_room_without_borrowers(request, hosts):  # the filters would see what those hold
             return Sentence.of("busy.hand_over")
         arrival, occupancies = request.arrival(), [self._view.models[host].occupancy for host in hosts]
         rule = _commonest(each.refusal(arrival) for each in occupancies)
@@ -204,12 +204,6 @@ class Shortages:
         # The filters do not see the servers that have had their turn and have yet to claim.
         is_full = any(not self._planner.calendar(request, host).has_room(request.shape.demands[host]) for host in hosts)
         return Sentence.of("busy.host" if is_full else "busy.other")
-
-    def _waits_only_for_borrowers(self, request: Request, hosts: list[str]) -> bool:
-        """A regular request's calendar leaves them out, but the filters see what they hold."""
-        lending = set(self._planner.table.borrowers.values()).intersection(hosts)
-        has_room = (self._planner.calendar(request, host).has_room(request.shape.demands[host]) for host in lending)
-        return not request.preemptible and any(has_room)
 
     def _unavailable(self, request: Request) -> Sentence:
         """Name the cause on the hosts that fit. A host that is in service would fit but for its withheld devices."""

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from math import inf
 from typing import NamedTuple
@@ -86,9 +86,9 @@ class Servers:
     timers: Mapping[str, Timer]
     members: Mapping[str, Membership]
     leaving: Mapping[str, tuple[str, datetime]]
-    copy_seconds: Mapping[str, Mapping[str, float]]
-    limits: Mapping[str, Limits]
-    candidates: Mapping[str, Candidate]
+    copy_seconds: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
+    limits: Mapping[str, Limits] = field(default_factory=dict)
+    candidates: Mapping[str, Candidate] = field(default_factory=dict)
 
     def asked(self, kind: RequestKind, spec: RequestSpec) -> Request:
         """Return a request that does not wait. That of a dry run brings its own duration."""

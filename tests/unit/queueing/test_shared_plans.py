@@ -10,6 +10,7 @@ from benchmarks.forecast import HOUR, NOW, empty_host
 from jetbridge.queueing import policy
 from jetbridge.queueing.planned_state import PlannedState
 from jetbridge.queueing.state import Demand, Holder, Need, Request, Reservation, Shape, State
+from jetbridge.queueing.timetable import Timetable
 from jetbridge.scheduler.queue.occupancy import Candidate
 from jetbridge.scheduler.select import SelectionOptions
 from tests.unit.queueing.world import EPOCH, PROJECTS, TIME_LIMITS, World, seconds
@@ -102,3 +103,19 @@ def test_a_second_plan_runs_no_filter_although_many_projects_wait_before_many_re
     first = counter.checks
     policy.with_promises(state)
     assert counter.checks == first > 1000
+
+
+def test_the_reservations_of_a_host_are_checked_together():
+    host, counter = empty_host(0), CountingFilter()
+    options = SelectionOptions((counter,), random.Random(1))
+    demands = {host.name: Demand((Need(1, frozenset(pool.name for pool in host.pools)),))}
+    days = random.Random(1).sample(range(1, 25), 24)
+
+    def reservation(day):
+        shape = Shape(demands, Candidate(request_spec(1, gpu_request(1)), options))
+        start = NOW + timedelta(days=day)
+        return Reservation(f"r{day}", "owner", "gpu", shape, start, start + timedelta(hours=1), (host.name,))
+
+    table = Timetable(State(NOW, [host], [], [], [reservation(day) for day in days]))
+    assert [slot.missing for slot in table.all_slots()] == [False] * len(days)
+    assert counter.checks == len(days)
