@@ -8,9 +8,11 @@ from __future__ import annotations
 import json
 from collections import Counter
 from dataclasses import dataclass
+from datetime import timedelta
 from functools import partial
 from pathlib import Path
 
+from jetbridge.db.clock import utcnow
 from jetbridge.virt.xml import parse_xml
 from tests.long.activities import activity
 from tests.long.cloud import TeamCloud
@@ -402,3 +404,25 @@ def a_leavers_list_ends_and_a_colleague_gets_the_server_with_its_history(scene: 
     scene.request("ali", "POST", job_path(server.uuid), {"command": ["true"]})
     _let_hosts_notice(scene)
     assert _outcomes(scene, server) == [("interrupted", "time-limit"), ("not_run", "access-ended"), ("succeeded", None)]
+
+
+@situation()
+def an_expired_account_s_list_ends_and_a_later_date_gives_the_server_back(scene: Scene) -> None:
+    """The job that runs keeps its turn, but does not resume."""
+    server, users = scene.released("ana", "generated", on="h1"), "/jetbridge/v1/users"
+    owner = f"/jetbridge/v1/servers/{server.uuid}/owner"
+    scene.cloud.send(ADMIN, "DELETE", f"{users}/fay")  # a restore may have brought her back
+    scene.request(ADMIN, "POST", users, {"name": "fay", "project": "vision", "password": PASSWORD})
+    scene.request("ana", "PUT", owner, {"user": "fay"})
+    _begin_list(scene, server, "fay", duration="1h")
+    scene.request(ADMIN, "PATCH", f"{users}/fay", {"expires_at": f"{utcnow() + timedelta(minutes=30):%FT%TZ}"})
+    for _ in range(2):
+        scene.cloud.advance(minutes=31)
+        _let_hosts_notice(scene)
+    assert scene.cloud.send("fay", "GET", job_path(server.uuid)).status_code == 401
+    scene.request(ADMIN, "PATCH", f"{users}/fay", {"expires_at": "never"})
+    scene.request("fay", "POST", job_path(server.uuid), {"command": ["true"]})
+    _let_hosts_notice(scene)
+    assert _outcomes(scene, server) == [("interrupted", "time-limit"), ("not_run", "access-ended"), ("succeeded", None)]
+    scene.request("fay", "PUT", owner, {"user": "ana"})
+    scene.request(ADMIN, "DELETE", f"{users}/fay")
