@@ -31,8 +31,15 @@ _ENDPOINTS = ("authorization_endpoint", "token_endpoint", "jwks_uri")
 _CLIENT_ERRORS = ("invalid_client", "unauthorized_client")
 
 
+class _Session(OAuth2Session):
+    def request(self, *arguments: Any, **options: Any) -> requests.Response:
+        """Requests would let REQUESTS_CA_BUNDLE replace a session's authorities, but not those of one request."""
+        options["verify"] = self.verify
+        return super().request(*arguments, **options)
+
+
 class _Client(OAuth2Mixin[requests.Response], OpenIDMixin, BaseApp[requests.Response]):
-    client_cls = OAuth2Session
+    client_cls = _Session
 
 
 def state_of(verifier: str) -> str:

@@ -1,8 +1,11 @@
 // Runs npm's oidc-provider on loopback. It prints its issuer, and confirms each line of JSON that changes its settings.
+// With the files of a certificate and its key as arguments, it uses TLS.
 
 import { generateKeyPairSync, sign } from "node:crypto";
 import { once } from "node:events";
-import { createServer } from "node:http";
+import { readFileSync } from "node:fs";
+import http from "node:http";
+import https from "node:https";
 import { createInterface } from "node:readline";
 import Provider from "oidc-provider";
 
@@ -53,11 +56,11 @@ function newProvider(issuer) {
 }
 
 let handle;
-const server = createServer((request, response) =>
-  settings.is_down ? request.socket.destroy() : handle(request, response),
-);
+const respond = (request, response) => (settings.is_down ? request.socket.destroy() : handle(request, response));
+const [cert, tlsKey] = process.argv.slice(2).map((path) => readFileSync(path));
+const server = cert ? https.createServer({ cert, key: tlsKey }, respond) : http.createServer(respond);
 await once(server.listen(0, "127.0.0.1"), "listening");
-const issuer = `http://127.0.0.1:${server.address().port}`;
+const issuer = `${cert ? "https" : "http"}://127.0.0.1:${server.address().port}`;
 console.log(`ready ${issuer}`);
 for await (const line of createInterface({ input: process.stdin })) {
   const changes = JSON.parse(line);

@@ -62,15 +62,16 @@ class OidcProvider:
 
     def authorize(self, url, subject):
         """Log in without a browser. Return the query with which the provider sends it back."""
-        with httpx.Client(base_url=self.issuer, verify=False) as browser:  # no TLS here, so load no authorities
+        with httpx.Client(base_url=self.issuer, verify=False) as browser:
             login_page = browser.get(url).headers["Location"]
             resumed = browser.post(login_page, data={"subject": subject}).headers["Location"]
             return httpx.URL(browser.get(resumed).headers["Location"]).params
 
 
 @contextmanager
-def oidc_provider(folder):
-    command = ["node", Path(__file__).with_name("oidc-provider.js")]
+def oidc_provider(folder, certificates=None):
+    tls = [certificates.cert_file, certificates.key_file] if certificates else []
+    command = ["node", Path(__file__).with_name("oidc-provider.js"), *tls]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         yield OidcProvider(process, folder)  # it ends with its standard input
 

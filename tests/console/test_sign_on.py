@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
+import certifi
 import httpx
 import pytest
 from playwright.sync_api import expect
@@ -16,6 +17,7 @@ from websockets.sync.client import connect
 from jetbridge.cli.main import run
 from jetbridge.config.loader import read_settings
 from jetbridge.db.clock import utcnow
+from jetbridge.errors import ProviderFailed
 from jetbridge.identity import editing
 from jetbridge.identity.provider import Provider
 from jetbridge.install.layout import CONFIG
@@ -24,6 +26,7 @@ from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.providers import CLIENT_ID, SECRET, SIGN_ON, oidc_provider, response_for
 from tests.console.steps import button, row, sign_in, submit
 from tests.schema import migrated
+from tests.servers.certificates import Certificates
 from tests.system.support.cloud import fleet, gpu, host
 
 OURS = "/jetbridge/v1"
@@ -472,3 +475,21 @@ def test_links_blocks_rules_and_dates_survive_a_restore(tmp_path, capsys):
         cloud.start()
         assert "must be exactly that" in site.send(None, "POST", f"{SIGN_ON}/start", {}).text
         assert site.works(("admin", PASSWORD))
+
+
+@pytest.mark.ci
+def test_a_provider_with_tls_is_trusted_only_through_its_authority(tmp_path, monkeypatch):
+    monkeypatch.setenv("REQUESTS_CA_BUNDLE", certifi.where())  # a site with a proxy often has it
+    certificates, address = Certificates(tmp_path), "https://gpus.example.org/ui/"
+    with oidc_provider(tmp_path, certificates) as university:
+        university.register(address)
+        provider = Provider(university.issuer, CLIENT_ID, SECRET, address)
+        with pytest.raises(ProviderFailed, match="its TLS certificate is invalid"):
+            provider.check()
+
+        provider = replace(provider, ca_file=certificates.ca_file)
+        provider.check()
+        url, verifier = provider.start()
+        response = university.authorize(url, university.add("ada", "lab"))
+        person = provider.finish(response["code"], response["state"], verifier)
+    assert (person.subject, person.values("groups")) == ("ada", ["lab"])
