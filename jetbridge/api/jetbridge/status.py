@@ -27,6 +27,7 @@ from jetbridge.db import (
     ssh_sessions,
 )
 from jetbridge.db import services as service_rows
+from jetbridge.db.connection import Connection
 from jetbridge.model.workflow import WORKFLOWS, Subject
 from jetbridge.views.status import (
     CertificateStatus,
@@ -70,10 +71,11 @@ def status(request: Request) -> StatusView:
         by_word = server_states.counts(conn)
         sending = channels.summary(conn)
         sessions = ssh_sessions.count(conn, survey.now)
+        versions = _count_versions(conn, survey)
     return {
         "version": __version__,
         "problems": _problem_views(faults, survey.now),
-        "versions": _count_versions(survey.same_version, survey.other_versions),
+        "versions": versions,
         "other_versions": [
             {"binary": row.binary, "host": row.host, "version": row.version or "unknown"}
             for row in survey.other_versions
@@ -145,10 +147,16 @@ def _service_view(survey: Survey, row: service_rows.Service) -> ControlService:
     }
 
 
-def _count_versions(same_version: int, others: Sequence[service_rows.Service]) -> dict[str, int]:
+def _count_versions(conn: Connection, survey: Survey) -> dict[str, int]:
     """Count this API and the running services by version."""
-    counts = Counter({__version__: same_version + 1}) + Counter(row.version or "unknown" for row in others)
-    return dict(counts.most_common())
+    counts = Counter(row.version or "unknown" for row in survey.other_versions)
+    counts[__version__] = survey.same_version + 1
+    # A joined host's service has the version of the controller that registered it, not that of its agent.
+    for version, hosts in survey.links["other_versions"].items():
+        for row in filter(survey.is_up, service_rows.computes(conn, hosts).values()):
+            counts[row.version or "unknown"] -= 1
+            counts[version] += 1
+    return dict((+counts).most_common())
 
 
 def _certificate(services: ApiServices) -> CertificateStatus | None:

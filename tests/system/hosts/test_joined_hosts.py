@@ -15,6 +15,7 @@ from uuid import uuid4
 import pytest
 import yaml
 
+from jetbridge import __version__
 from jetbridge.cli.main import run
 from jetbridge.compute.agent import SCAN_SECONDS
 from jetbridge.config.options import SETTINGS
@@ -124,8 +125,9 @@ def test_an_older_agent_serves_everything_but_the_call_that_it_lacks(cloud, rest
     request = cloud.client.get(actions).json()["instanceActions"][0]["request_id"]
     assert "agent on host h2 is too old" in cloud.client.get(f"{actions}/{request}").text
     assert guest.do("os-stop") == "SHUTOFF"
-    links = cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()["links"]
-    assert (links["other_versions"], links["on_database"]) == ({"0.1": ["h2"]}, 0)
+    status = cloud.client.get(f"{cloud.url}/jetbridge/v1/status").json()
+    assert (status["links"]["other_versions"], status["links"]["on_database"]) == ({"0.1": ["h2"]}, 0)
+    assert status["versions"] == {__version__: len(status["services"]) + status["hosts"]["up"], "0.1": 1}
 
 
 @pytest.mark.parametrize(
