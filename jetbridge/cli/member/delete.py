@@ -65,6 +65,7 @@ def delete(
     [bold]Examples[/bold]
 
       jetbridge delete train
+
       jetbridge delete try-1 try-2 --forever
     """
     client = service.connect()

@@ -36,7 +36,9 @@ def undelete(
     [bold]Examples[/bold]
 
       jetbridge undelete
+
       jetbridge undelete try-1 try-2
+
       jetbridge undelete train --name train-old
     """
     if name is not None and len(keys or ()) != 1:
