@@ -32,7 +32,7 @@ if sys.argv[1:] != ["1"]:
 os.kill(worker, signal.SIGKILL)
 sys.exit(1)
 """
-# torchrun signals each rank's process group when it gets SIGTERM, and when a rank fails.
+# torchrun signals each rank's process group when it gets SIGTERM, and when a rank fails. It then waits for all.
 TORCHRUN = """import os, signal, subprocess, sys
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
 os.environ["TORCHELASTIC_RUN_ID"] = "none"
@@ -40,8 +40,11 @@ ranks = [subprocess.Popen([sys.executable, "train.py", rank], start_new_session=
 try:
     ranks[1].wait()
 finally:
+    signal.signal(signal.SIGTERM, signal.SIG_IGN)
     if ranks[0].poll() is None:
         os.killpg(ranks[0].pid, signal.SIGTERM)
+    for rank in ranks:
+        rank.wait()
 """
 FORWARD = """import signal, subprocess, sys
 signal.signal(signal.SIGTERM, lambda *_: child.terminate())
