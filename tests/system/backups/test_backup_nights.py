@@ -207,7 +207,7 @@ def test_a_busy_server_is_named_and_fails_the_night_only_once_it_has_missed_one_
             "POST", f"{BACKUPS}/results", {"id": busy.id, "kind": "server", "good_at": str(two_nights_ago)}
         )
         assert nightly.night(code=1)[busy.id].endswith(command)
-        assert "the last one of server busy failed: It is busy" in status(nightly)
+        assert "The last backup of server busy has failed: It is busy" in status(nightly)
     finally:
         may_go_on.set()
     cloud.wait(busy.id, "SHUTOFF")
