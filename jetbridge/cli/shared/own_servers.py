@@ -165,7 +165,7 @@ def _outside_the_project(client: Client, key: str, others: Others, deleted_too: 
         return _deleted(client, key)
     missing = f"Server {cell(key)} could not be found in your project"
     if not foreign:
-        raise CliError(f"{missing}. See `jetbridge list`", NOT_FOUND)
+        raise CliError(f"{missing}. See `jetbridge list`, or `jetbridge undelete` for deleted ones", NOT_FOUND)
     only_own_project = others in _ONLY_OWN_PROJECT
     if only_own_project or len(foreign) > 1:
         choices = "".join(f"\n  {each['id']}  {cell(each['name'])} of {_owner(each)}" for each in foreign)

@@ -308,6 +308,7 @@ class TestMembers:
         site.limit(instances=1)
         first = site.run(flavor, name="train")
         assert "`jetbridge undelete` can bring it back for 1d" in site.type("delete", "train", "--yes").err
+        assert "`jetbridge undelete`" in site.type("start", "train", code=3).err
         site.run(flavor, name="train")
         assert site.type("undelete").out.splitlines()[1].split()[:2] == ["train", "ana"]
         assert site.type("undelete", "--json", user="bo").out.strip() == "[]"
