@@ -432,7 +432,7 @@ def test_a_duration_given_to_the_wrong_command_is_answered_with_the_right_one(si
     site.wait_queued(small)
     output(*advice("deadline", "small", "--extend", "1h"))
     assert site.deadline(small)["duration_seconds"] == 14 * 3600
-    output(*advice("run", "small", "--for", "2h", "--", "sleep", "infinity"))
+    output("deadline", "small", "--for", "2h")
     site.active(small)
     assert site.minutes_left(small) == 120
     output("stop", "small")
