@@ -7,7 +7,6 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
-import certifi
 import httpx
 import pytest
 from playwright.sync_api import expect
@@ -479,7 +478,8 @@ def test_links_blocks_rules_and_dates_survive_a_restore(tmp_path, capsys):
 
 @pytest.mark.ci
 def test_a_provider_with_tls_is_trusted_only_through_its_authority(tmp_path, monkeypatch):
-    monkeypatch.setenv("REQUESTS_CA_BUNDLE", certifi.where())  # a site with a proxy often has it
+    (proxy := tmp_path / "proxy").mkdir()
+    monkeypatch.setenv("REQUESTS_CA_BUNDLE", Certificates(proxy).ca_file)  # a site with a proxy often has it
     certificates, address = Certificates(tmp_path), "https://gpus.example.org/ui/"
     with oidc_provider(tmp_path, certificates) as university:
         university.register(address)
