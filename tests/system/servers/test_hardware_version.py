@@ -180,8 +180,8 @@ def test_each_start_puts_the_guest_on_the_node_of_its_present_device(launch, kin
 BOOT_WITH_THE_RELEASE = """
 import json, sys
 from pathlib import Path
-from tests.system.support.cloud import running
-from tests.system.support.moves import Guest, flavor
+from tests.system.cloud import running
+from tests.system.moves import Guest, flavor
 
 with running(Path(sys.argv[1]), json.loads(sys.argv[2])) as cloud:
     wanted = flavor(cloud, json.loads(sys.argv[3]), vcpus=8)
