@@ -26,6 +26,7 @@ from tests.servers.ports import free_port
 from tests.system.support.child import FORKS, Death, KillableCloud
 from tests.system.support.cloud import DEADLINE, TLS
 from tests.system.support.moves import post
+from tests.system.support.teams import ADMIN
 
 
 class Fault(enum.StrEnum):
@@ -73,7 +74,7 @@ class Outage(Death):
         for link in links.values() if self.fault is Fault.LINK else ():
             cut(link)
         self.fault_pipe.send(list(links))
-        assert all(link.ended.wait(DEADLINE) for link in links.values())
+        self.fault_pipe.send(all(link.ended.wait(DEADLINE) for link in links.values()))
         self.fault_pipe.recv()
         if own in links and moment not in (Moment.BEFORE_RECORD, Moment.RECORDED):
             raise LinkLost
@@ -125,6 +126,8 @@ class KillableJoinedCloud(KillableCloud):
         self._fault_active, names = True, self._fault_pipe.recv()
         if self.fault is Fault.AGENT:
             self._kill_hosts(names)
+        # Until the service has noticed, it would report the old sessions as connected.
+        assert self._fault_pipe.recv(), f"the links have not ended:\n{self.log()[-3000:]}"
 
     def stop(self):
         try:
@@ -155,6 +158,8 @@ class KillableJoinedCloud(KillableCloud):
         """Return the host's state folder, with its credential."""
         folder = self.folder / name
         if not folder.exists():
+            if self.settings.auth_strategy == "http_basic":
+                self.client.auth = ADMIN
             token = credentials.JoinToken.decode(post(self, f"/jetbridge/v1/hosts/{name}/token", {})["token"])
             credentials.redeem(token, credential := credentials.new_credential(token))
             make_state_dir(folder)

@@ -1,11 +1,12 @@
 """SIGKILL around the expiry of an account, at which the service cancels its queued work."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 
 from jetbridge.db.clock import utcnow
-from tests.system.support.child import KillableCloud
+from tests.kill.joined import Fault
 from tests.system.support.cloud import fleet, gpu, host
 from tests.system.support.invariants import check_always
 from tests.system.support.moves import check_agreement
@@ -14,14 +15,15 @@ from tests.system.support.teams import with_users
 
 
 @pytest.fixture
-def cloud(tmp_path):
-    cloud = KillableCloud(tmp_path, with_users(tmp_path))
-    cloud.write_fleet(fleet(host("h1", [gpu(1)])))
-    cloud.start()
-    yield cloud
-    cloud.stop()
+def cloud(killable, tmp_path):
+    users = with_users(tmp_path).http_basic_auth_user_file
+    killable.settings = replace(killable.settings, auth_strategy="http_basic", http_basic_auth_user_file=users)
+    killable.write_fleet(fleet(host("h1", [gpu(1)])))
+    killable.start()
+    return killable
 
 
+@pytest.mark.parametrize("killable", ["direct", Fault.CONTROLLER], indirect=True)
 @pytest.mark.parametrize("moment", ["before_the_end", "once_the_end_is_recorded"])
 def test_the_gpu_goes_to_a_colleague_despite_a_kill_at_the_expiry(cloud, moment):
     site = Queue(cloud)

@@ -6,6 +6,7 @@ from jetbridge.config.settings import Settings
 from jetbridge.model.user import stable_id
 
 PROJECTS = {"admin": "admin", "ana": "vision", "ali": "vision", "bo": "=speech"}
+ADMIN = ("admin", "secret")
 VISION = stable_id("project", "vision")
 
 
@@ -25,7 +26,7 @@ class Teams:
 
     def __init__(self, cloud):
         self.cloud = cloud
-        cloud.client.auth = ("admin", "secret")
+        cloud.client.auth = ADMIN
         cloud.wait_hosts_reported()
         self.image = cloud.image()
 
