@@ -93,9 +93,9 @@ def test_a_job_saves_a_file_at_its_time_limit(machine, members):
     until(lambda: ann.run("jetbridge logs train") == "training\n", 1500, pause=20)
     (server,) = json.loads(ann.run("jetbridge list --json"))
 
-    machine.shell(f"jetbridge deadline {server['id']} --limit 1m")
+    machine.shell(f"jetbridge deadline {server['id']} --limit 1m --yes")
 
     ended = result(ann)
     assert (ended["state"], ended["cause"], ended["log"]) == ("interrupted", "time-limit", "training\nsaved\n")
-    machine.shell(f"jetbridge deadline {server['id']} --limit none")
+    machine.shell(f"jetbridge deadline {server['id']} --limit none --yes")
     assert ann.run("jetbridge run train --wait -- cat runs checkpoint", timeout=1500) == "run\nweights\n"
