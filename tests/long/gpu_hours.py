@@ -41,7 +41,8 @@ class GpuHours:
         is_repeated = start < self._latest  # after a step back, the report also has this period's first pass
         self._latest = max(self._latest, start, start + period)
         yield
-        if period < _SHORTEST or is_repeated or not self._cloud.process.alive:
+        has_stepped_back = utcnow() < start + period
+        if period < _SHORTEST or is_repeated or has_stepped_back or not self._cloud.process.alive:
             return
         report = self._cloud.get(f"/jetbridge/v1/usage?by=project&start={start}&end={start + period}")
         reported = {row["project_id"]: row["device_hours"] for row in report["rows"]}
