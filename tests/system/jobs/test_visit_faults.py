@@ -68,6 +68,7 @@ def test_a_restore_ends_the_visit_and_a_stop_frees_the_rest(site, has_ended):
     check_agreement(site.cloud)
 
 
+@pytest.mark.all_in_one
 def test_a_visit_survives_its_guests_crash_and_is_refused_while_the_host_is_down(site):
     before, lease = site.condition(site.server), site.visit(site.server)
     site.cloud.hypervisor("h1").destroy_domain(site.view(site.server)["domain"])
