@@ -11,6 +11,8 @@ $(error SHORT=$(SHORT) applies only to these suites: $(WITH_SHORT_RUN))
 endif
 # These suites download what they build, and isolate their own machines.
 ISOLATING_PYTEST := $(BIN)/pytest
+# The state folders of a whole suite would fill the disk, and a simulated host refuses servers on a full disk.
+KEEP_FAILED := -o tmp_path_retention_policy=failed
 NODE_BIN := tests/console/node_modules/.bin
 VGPU_CHURN := test_repeated_boots_and_deletes_leak_no_mdev_and_touch_no_foreign_one
 # The first five have default settings.
@@ -34,14 +36,14 @@ services: $(VENV)/.servers ## The system tests with each service in a process of
 	JETBRIDGE_TEST_DEPLOYMENT=separate $(PYTEST) --all -n 2 --dist loadfile tests/system
 
 joined: $(VENV)/.servers ## The system tests with every host joined
-	JETBRIDGE_TEST_DEPLOYMENT=joined $(PYTEST) --all -n 3 --dist worksteal tests/system
+	JETBRIDGE_TEST_DEPLOYMENT=joined $(PYTEST) $(KEEP_FAILED) --all -n 3 --dist worksteal tests/system
 
 placement: $(VENV)/.servers ## An external Placement on PostgreSQL, and its races on MariaDB
 	JETBRIDGE_TEST_PLACEMENT=postgresql $(PYTEST) --all tests/system/placement/test_placement_*.py
 	JETBRIDGE_TEST_PLACEMENT=mariadb $(PYTEST) --all tests/system/placement/test_placement_races.py
 
 kill: $(VENV)/.servers ## SIGKILL at every step of every operation
-	$(PYTEST) --all $(or $(ONLY_CI),-n 3 --dist worksteal -m release) tests/kill
+	$(PYTEST) --all $(or $(ONLY_CI),$(KEEP_FAILED) -n 3 --dist worksteal -m release) tests/kill
 
 load: $(VENV)/.servers ## 200 boots at once, races and restarts on database servers, and the tests marked long_only
 	$(PYTEST) --all tests/long/test_load.py
