@@ -71,6 +71,8 @@ def hold_of(server: Server, evidence: Evidence) -> Hold | None:
         return Hold()
     may_be_anywhere = server.host is None or evidence.guest is GuestReport.ABSENT
     for disk in evidence.disks:
+        if disk.is_of_deleted_server:
+            continue  # its owner has given this data up, so an adoption may leave it and the hold would never end
         is_credible = disk.verified or disk.host == server.host  # a joined host must not keep another host's server off
         if is_credible and disk.host not in evidence.forced_down and (disk.guest or may_be_anywhere):
             return Hold()

@@ -28,7 +28,7 @@ from tests.system.support.moves import (
     snapshot_of,
 )
 from tests.system.support.reservations import reservation_settings
-from tests.system.support.restores import adopt_fixture, forgotten, hosts  # noqa: F401
+from tests.system.support.restores import adopt_fixture, forgotten, hosts, migrate  # noqa: F401
 from tests.system.support.turns import ONE_MACHINE
 from tests.system.support.volumes import GPU, Volume, check_attachments
 
@@ -285,6 +285,34 @@ def test_after_a_restore_an_undeleted_server_is_adopted_and_a_deleted_one_is_not
     cloud.until(lambda: cloud.update_resources("h1") or not short_lived.exists(), "the unrecorded disk is erased")
     assert (undeleted.running_on, alive.running_on) == (["h1"], ["h1"])
     assert undeleted.read() == "later work"
+    check_agreement(cloud)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("in_backup", ["shelved", "running elsewhere", "stopped elsewhere"])
+def test_a_server_that_got_a_new_disk_and_was_deleted_after_the_backup_can_be_deleted_again(launch, adopt, in_backup):
+    cloud = launch(hosts(2))
+    guest = Guest.boot(cloud, GPU, on="h1")
+    if in_backup != "running elsewhere":
+        guest.do("shelve" if in_backup == "shelved" else "os-stop")
+    with forgotten(cloud):
+        if in_backup == "shelved":
+            guest.do("unshelve")
+        else:
+            migrate(guest, "h2")
+        folder = deleted(guest)
+    adopt(cloud, "--yes")
+    guest.wait_stable()
+    assert cloud.client.delete(f"/servers/{guest.id}").status_code == 204
+    cloud.wait_gone(guest.id)
+    cloud.advance(days=2)
+
+    def is_erased():
+        for name in ("h1", "h2"):
+            cloud.update_resources(name)
+        return not folder.exists()
+
+    cloud.until(is_erased, "the kept disk is erased")
     check_agreement(cloud)
 
 
