@@ -85,6 +85,10 @@ class Server:
         return _MEMBERSHIPS.get((self.user_id, self.project_id)) or USERS[self.project_id]
 
     @property
+    def has_removed_user(self) -> bool:
+        return self.user_id not in {user_id for user_id, _ in _MEMBERSHIPS}
+
+    @property
     def gives_way(self) -> bool:
         return self.flavor.preemptible or (self.loan_asked_at is not None and not self.released)
 

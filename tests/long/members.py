@@ -286,7 +286,7 @@ class Members:
     def _check_way_out(self, user: str, server: Server, offered: list[str], is_stranded: bool) -> None:
         if self._properties.hurried or (server.locked and user != ADMIN):
             return
-        may_destroy = user in (ADMIN, server.owner)
+        may_destroy = user == ADMIN or (user == server.owner and not server.has_removed_user)
         assert "delete" in offered or not may_destroy, f"{user} cannot delete {server}"
         for_the_owner = {"delete", "force-delete", "rebuild", "confirm", "revert"}
         assert may_destroy or not for_the_owner & {*offered}, f"{user}, {server}"

@@ -8,6 +8,7 @@ from datetime import timedelta
 
 import httpx
 
+from jetbridge.db.clock import utcnow
 from tests.long.admin import Admin
 from tests.long.cloud import USERS, TeamCloud
 from tests.long.facts import RESERVATIONS, Facts, Server, parse_time
@@ -19,6 +20,7 @@ from tests.long.properties import HAND_OVER, Properties
 MAX_RESERVATIONS = 4
 """More would leave no device to anybody else."""
 MAX_SPARE_DEVICES = 8
+MEMBERS_ADVANCE = timedelta(days=30)
 MARGIN = timedelta(minutes=10)
 """Time also passes during each operation."""
 
@@ -52,7 +54,9 @@ class Reservations:
         fields["duration"] = f"{reserve.hours}h"
         response = self._post(user, {**fields, "start": start})
         earliest = response.json().get("error", {}).get("earliest")
-        if earliest and self._properties.calm and parse_time(earliest) > facts.now + MARGIN:
+        if earliest and user != ADMIN and parse_time(earliest) > utcnow() + MEMBERS_ADVANCE:
+            assert "Only an admin can reserve that far ahead" in response.text
+        elif earliest and self._properties.calm and parse_time(earliest) > facts.now + MARGIN:
             again = self._post(user, {**fields, "start": earliest})
             later = again.json().get("error", {}).get("earliest")  # a promise to a request moves with the present
             is_close = later and abs(parse_time(later) - parse_time(earliest)) < MARGIN and facts.waiting
