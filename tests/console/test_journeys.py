@@ -62,11 +62,16 @@ def test_each_step_shows_its_data_and_a_command_that_confirms_it(page, demo, nam
         assert text in "\n".join(outputs.values())
 
 
+@pytest.mark.ci
 def test_next_and_back_step_and_the_address_keeps_the_step(page, demo):
     visit(page, demo, "journeys")
     link(page, "Create inference").click()
-    for label in ("Next", "Next", "Next", "Back"):
-        button(page, label).click()
+    button(page, "Next").click()
+    button(page, "Back").click()
+    expect(button(page, "Back")).to_be_disabled()
+    button(page, "Next").click(click_count=3)
+    expect(page.get_by_role("status").filter(has_text="Step 4 of")).to_be_visible()
+    button(page, "Back").click()
     page.reload()
     expect(page.locator(".hop h2")).to_have_text("Choose a host")
     button(page, "Placement").press("Enter")
@@ -78,8 +83,9 @@ def test_a_failed_request_stops_at_its_cause_and_lists_what_was_undone(page, dem
     expect(page.locator(".hop h2")).to_have_text("Start the guest")
     for text in ("Cannot allocate memory", "Delete the guest's disk", "Delete the allocation", "Free L40S 0000:"):
         expect(page.locator(".notice").first).to_contain_text(text)
-    for label in ("Back", "Back", "Play"):
-        button(page, label).click()
+    button(page, "Back").dblclick()
+    expect(page.locator(".hop h2")).not_to_have_text("Start the guest")
+    button(page, "Play").click()
     expect(button(page, "Play")).to_be_visible()
     expect(page.locator(".hop h2")).to_have_text("Start the guest")
 

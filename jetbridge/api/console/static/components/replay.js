@@ -21,8 +21,11 @@ export const namedStep = (query) =>
 export function replayControls(signal, { count, endsAt, draw, stepMs }, at, isPlaying) {
   let timer = 0;
   const position = h("span", { class: "hint", role: "status" });
-  const back = button([icon("back"), "Back"], () => select(at - 1));
-  const next = button(["Next", icon("next")], () => select(at + 1));
+  /** Unlike `button`, it takes every click of a quick series, and `show` sets its state. @param {Child} label @param {number} by */
+  const stepButton = (label, by) =>
+    h("button", { type: "button", class: "button repeats", on: { click: () => select(at + by) } }, label);
+  const back = stepButton([icon("back"), "Back"], -1);
+  const next = stepButton(["Next", icon("next")], 1);
   const toggle = button("", () => (timer ? pause() : play(true)), "primary play");
 
   /** @param {number} index */

@@ -39,7 +39,8 @@ export function button(label, click, kind = "") {
 addEventListener(
   "click",
   (event) => {
-    if (event.detail < 2 || !(event.target instanceof Element && event.target.closest(".button"))) return;
+    const isGuarded = event.target instanceof Element && event.target.closest(".button:not(.repeats)");
+    if (event.detail < 2 || !isGuarded) return;
     event.preventDefault();
     event.stopPropagation();
   },
