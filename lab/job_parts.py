@@ -27,8 +27,8 @@ def conda(python: str) -> Path:
 
     def build(folder: Path) -> None:
         create = ["micromamba", "create", "--quiet", "--yes", "--override-channels", "--channel=conda-forge"]
-        for path, package in (("", "conda"), ("/envs/ml", "tqdm")):
+        for path, packages in (("", ["conda"]), ("/envs/ml", [f"python={python}", "tqdm"])):
             prefixes = [f"--prefix={folder}{CONDA}{path}", f"--relocate-prefix={CONDA}{path}"]
-            run([*create, *prefixes, f"python={python}", package])
+            run([*create, *prefixes, *packages])
 
     return built("conda", python, build)
