@@ -525,7 +525,8 @@ class SimulatedConnection:
             domain.held.append(use.address)
         if uses:
             devices = [use.address for use in uses]
-            self._machine.store.journal({"call": "give", "domain": domain.name, "devices": devices})
+            entry = {"call": "give", "domain": domain.name, "uuid": domain.uuid, "devices": devices}
+            self._machine.store.journal(entry)
 
     def _release(self, state: MachineState, domain: Domain, addresses: Sequence[str]) -> None:
         for address in addresses:

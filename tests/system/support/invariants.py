@@ -325,8 +325,8 @@ class Journals:
         for address in entry["devices"]:
             for used, user in users.items():
                 exposed = address in (used, parents.get(used)) or parents.get(address) == used
-                assert user == entry["domain"] or not exposed, f"{host}: {used} of {user} is not cleaned: {entry}"
-        users.update(dict.fromkeys(entry["devices"], entry["domain"]))
+                assert user == entry["uuid"] or not exposed, f"{host}: {used} of {user} is not cleaned: {entry}"
+        users.update(dict.fromkeys(entry["devices"], entry["uuid"]))  # an adoption can rename a server's domain
 
 
 def _folders(cloud: Cloud) -> list[Path]:
