@@ -35,12 +35,15 @@ def debian_13_wheels() -> Path:
     """Return a folder with 6 GB of wheels: this month's PyTorch, and the newest one for CUDA 13.0, which driver 580 has."""
     pip = ["env", "PIP_CONSTRAINT=/dev/null", sys.executable, "-m", "pip"]  # a guest lacks this machine's constraints
     target = ["--only-binary=:all:", "--python-version=3.13"]
+    # pip would evaluate the requirements' markers for its own Python, whatever the target.
+    resolve = [sys.executable, "-m", "uv", "pip", "compile", "--quiet", "--no-header", "--no-annotate", *target, "-"]
 
     def build(folder: Path) -> None:
         for limit in ([], ["cuda-toolkit<13.1"]):
-            run([*pip, "download", "--no-cache-dir", *target, f"--dest={folder}", *_WHEELS, *limit])
+            pins = run(resolve, input="\n".join([*_WHEELS, *limit]).encode()).decode().split()
+            run([*pip, "download", "--no-cache-dir", "--no-deps", *target, f"--dest={folder}", *pins])
 
-    return built("research-wheels", " ".join([time.strftime("%Y-%m"), *_WHEELS]), build)
+    return built("research-wheels", fingerprint([Path(__file__)], time.strftime("%Y-%m")), build)
 
 
 def image_with_docker() -> Path:
