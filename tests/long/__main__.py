@@ -46,6 +46,7 @@ def parse_arguments() -> argparse.Namespace:
         if not arguments.plant:
             parser.error("--seed is required without --plant")
         arguments.seed = FAULTS[arguments.plant].seed
+        arguments.situation = arguments.situation or FAULTS[arguments.plant].situation
     if arguments.operations < MIN_OPERATIONS:
         parser.error(f"--operations {arguments.operations} is too few. Give at least {MIN_OPERATIONS}")
     folder = arguments.folder = (arguments.folder or Path(tempfile.mkdtemp(prefix="team-"))).resolve()

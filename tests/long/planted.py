@@ -14,13 +14,17 @@ ROOT = Path(__file__).parents[2]
 
 @dataclass(frozen=True)
 class Fault:
-    """``symptom`` is a regular expression for the team's complaint. ``seed`` finds the fault soon."""
+    """``symptom`` is a regular expression for the team's complaint. ``seed`` finds the fault soon.
+
+    Random operations seldom meet some faults. Those have a ``situation``, which finds them whatever the seed's course.
+    """
 
     file: str
     right: str
     wrong: str
     symptom: str
     seed: int
+    situation: str | None = None
 
     def planted(self) -> str:
         """Return the faulty source."""
@@ -47,7 +51,8 @@ FAULTS = {
         "if self._waits_for_servers(request, promise) and self._fits_at_last(request, promise):",
         "if hosts:",
         "delay(s|ed) no promise",
-        seed=809,
+        seed=1,
+        situation="a_request_that_waits_for_disk_leaves_the_gpus_to_others",
     ),
     "actions_are_offered_on_a_host_that_is_down": Fault(
         "jetbridge/api/jetbridge/allowed_actions.py",
@@ -76,7 +81,8 @@ FAULTS = {
         "key=lambda each: hours[each.server]",
         "key=lambda each: each.submitted",
         "starves",
-        seed=1339,
+        seed=1,
+        situation="an_endless_sweep_starves_no_colleague",
     ),
     "a_delete_has_no_notice": Fault(
         "jetbridge/compute/operations/delete.py",

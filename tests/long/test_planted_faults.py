@@ -18,7 +18,8 @@ OPERATIONS = 3000
 @pytest.mark.parametrize("name", FAULTS)
 def test_the_team_finds_the_fault_twice(name: str, tmp_path: Path, capsys) -> None:
     fault = FAULTS[name]
-    run = run_twice(tmp_path, fault.seed, OPERATIONS, f"--plant={name}")
+    situation = [f"--situation={fault.situation}"] if fault.situation else []
+    run = run_twice(tmp_path, fault.seed, OPERATIONS, f"--plant={name}", *situation)
     assert run.failure, "the team did not find the fault"
     assert re.search(fault.symptom, run.failure), run.output
     with capsys.disabled():
