@@ -66,7 +66,7 @@ FAULTS = {
         " or any(each.state == cleanings.FAILED for each in attempts)",
         "",
         "its project has the reservation",
-        seed=268,
+        seed=492,
     ),
     "the_periodic_pass_races_with_a_running_step": Fault(
         "jetbridge/steps/runner.py",
