@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import heapq
 import json
 from collections import Counter
 from dataclasses import dataclass
@@ -61,26 +62,30 @@ class Jobs:
         self._open.clear()
 
     def check_runs(self) -> None:
-        for host in HOSTS:
-            path = self._cloud.state / "sim" / host / "journal.jsonl"
-            if not path.exists():
+        # A list can go on at another host, so the order across the journals decides which job is a server's last.
+        for host, entry in heapq.merge(*map(self._new_entries, HOSTS), key=lambda pair: pair[1]["at"]):
+            if entry["call"] == "reboot":
+                self.histories.record_restart(host)
+            if entry["call"] != "run-job" or entry["job"] in self._restored:
                 continue
-            with path.open("rb") as journal:
-                offset = self._offsets.get(host, 0)
-                journal.seek(offset if offset <= path.stat().st_size else 0)
-                lines = [line for line in journal if b'"run-job"' in line or b'"reboot"' in line]
-                self._offsets[host] = journal.tell()
-            for entry in map(json.loads, lines):
-                if entry["call"] == "reboot":
-                    self.histories.record_restart(host)
-                if entry["call"] != "run-job" or entry["job"] in self._restored:
-                    continue
-                assert entry["job"] not in self._begun, f"a guest has booted with a job again: {entry}"
-                self._begun.add(entry["job"])
-                self._open[entry["uuid"]] = Run(entry["job"], host, entry["uuid"])
-                self.histories.record_boot(entry["uuid"], host, entry["job"])
-                self._counts["jobs run" if split_run(entry["job"])[1] == 1 else "jobs resumed"] += 1
+            assert entry["job"] not in self._begun, f"a guest has booted with a job again: {entry}"
+            self._begun.add(entry["job"])
+            self._open[entry["uuid"]] = Run(entry["job"], host, entry["uuid"])
+            self.histories.record_boot(entry["uuid"], host, entry["job"])
+            self._counts["jobs run" if split_run(entry["job"])[1] == 1 else "jobs resumed"] += 1
         self.histories.end_batch()
+
+    def _new_entries(self, host: str) -> list[tuple[str, dict]]:
+        """Return the host with each start of a job and each reboot that its journal has gained."""
+        path = self._cloud.state / "sim" / host / "journal.jsonl"
+        if not path.exists():
+            return []
+        with path.open("rb") as journal:
+            offset = self._offsets.get(host, 0)
+            journal.seek(offset if offset <= path.stat().st_size else 0)
+            lines = [line for line in journal if b'"run-job"' in line or b'"reboot"' in line]
+            self._offsets[host] = journal.tell()
+        return [(host, json.loads(line)) for line in lines]
 
     def start_through_ssh(self, uuid: str, host: str, job: str) -> None:
         """Do what a running guest does with the job's script. No later boot may then bring that job."""
