@@ -6,7 +6,7 @@ Such a server is on hold: an action on its record could run an older disk, or de
 from __future__ import annotations
 
 import enum
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
 from jetbridge.model import states
@@ -70,14 +70,18 @@ def hold_of(server: Server, evidence: Evidence) -> Hold | None:
     if evidence.guest is GuestReport.CHANGED and server.host not in evidence.forced_down:
         return Hold()
     may_be_anywhere = server.host is None or evidence.guest is GuestReport.ABSENT
-    for disk in evidence.disks:
-        if disk.is_of_deleted_server:
-            continue  # its owner has given this data up, so an adoption may leave it and the hold would never end
-        is_credible = disk.verified or disk.host == server.host  # a joined host must not keep another host's server off
-        if is_credible and disk.host not in evidence.forced_down and (disk.guest or may_be_anywhere):
-            return Hold()
+    if any(disk.guest or may_be_anywhere for disk in _adoptable_disks(server, evidence)):
+        return Hold()
     if may_be_anywhere and evidence.has_shelved_image:
         return Hold()
     if may_be_anywhere and evidence.unreported:
         return Hold(min(evidence.unreported))
     return None
+
+
+def _adoptable_disks(server: Server, evidence: Evidence) -> Iterator[UnusedDisk]:
+    """The owner has given up a deleted server's disk. An adoption may leave it, so its hold would never end."""
+    for disk in evidence.disks:
+        is_credible = disk.verified or disk.host == server.host  # a joined host must not keep another host's server off
+        if is_credible and disk.host not in evidence.forced_down and not disk.is_of_deleted_server:
+            yield disk
