@@ -24,7 +24,7 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from tests.long.fleet import DISCOVERY_FAULTS, content
+from tests.long.fleet import AUDIO, DISCOVERY_FAULTS, content
 from tests.system.support.cloud import new_cloud
 from tests.system.support.invariants import Journals, check_always, check_at_rest, usage_snapshot
 
@@ -36,6 +36,7 @@ FLAVORS = {"one": "GPU:1", "two": "GPU:2", "vf": "VF:1", "pf": "PF:1", "mixed": 
 DEVICES_PER_FLAVOR = {
     name: sum(int(term.partition(":")[2]) for term in terms.split(",") if term) for name, terms in FLAVORS.items()
 }
+_OWNED_AUDIO = "SELECT address FROM pci_devices WHERE instance_uuid = :server AND product_id = :audio AND deleted = 0"
 INDEXES = st.integers(0, 119)
 """Concurrent boots can end differently in a replay, so no draw or precondition may depend on which ones failed."""
 
@@ -87,7 +88,8 @@ class Api(RuleBasedStateMachine):
             assert self.cloud.owned_addresses(server_id) == []
             self.failed.append(server_id)
             return True
-        assert len(self.cloud.owned_addresses(server_id)) == DEVICES_PER_FLAVOR[flavor]
+        audio = self.cloud.sql(_OWNED_AUDIO, server=server_id, audio=AUDIO["product_id"])  # it goes with its GPU
+        assert len(self.cloud.owned_addresses(server_id)) - len(audio) == DEVICES_PER_FLAVOR[flavor]
         self.servers[server_id] = flavor
         return False
 
