@@ -36,6 +36,10 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_PUT(self):
         self.reply(413, {"message": "too large"})
+        # uvicorn also discards the remaining chunks. Closing with unread data would reset the connection.
+        while self.rfile.readline() not in (b"0\r\n", b""):
+            pass
+        self.rfile.readline()
 
     def do_CONNECT(self):
         if self.headers["Proxy-Authorization"] != PROXY_LOGIN:
