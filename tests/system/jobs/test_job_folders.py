@@ -234,6 +234,7 @@ def test_a_full_disk_refuses_folders_and_still_records_a_delete(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.all_in_one
+@pytest.mark.direct_hosts("with this reserve, a joined host would refuse to download the image")
 def test_a_folder_does_not_take_the_reserve_of_its_host(launch):
     site = Jobs(launch(fleet(host("h1", [gpu(1)], config={"jetbridge": {"min_free_disk_mb": 2**30}}))))
     server = site.stopped(site.flavor(gpus(1)))
