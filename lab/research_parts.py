@@ -12,6 +12,7 @@ from lab.cache import LAB, PROJECT, built, fingerprint, run
 from lab.cloud_image import BOOTSTRAP, debian_root
 from lab.debian import download_for
 from lab.driver_parts import guest_root
+from scripts.client_wheels import resolve
 
 _TOOLS = ("git", "tmux", "rsync", "docker.io", "apparmor", "ca-certificates", "xz-utils")
 _SPLIT_OFF_IN_13 = ("docker-cli", "docker-buildx")
@@ -35,12 +36,10 @@ def debian_13_wheels() -> Path:
     """Return a folder with 6 GB of wheels: this month's PyTorch, and the newest one for CUDA 13.0, which driver 580 has."""
     pip = ["env", "PIP_CONSTRAINT=/dev/null", sys.executable, "-m", "pip"]  # a guest lacks this machine's constraints
     target = ["--only-binary=:all:", "--python-version=3.13"]
-    # pip would evaluate the requirements' markers for its own Python, whatever the target.
-    resolve = [sys.executable, "-m", "uv", "pip", "compile", "--quiet", "--no-header", "--no-annotate", *target, "-"]
 
     def build(folder: Path) -> None:
         for limit in ([], ["cuda-toolkit<13.1"]):
-            pins = run(resolve, input="\n".join([*_WHEELS, *limit]).encode()).decode().split()
+            pins = resolve("\n".join([*_WHEELS, *limit]), "x86_64-manylinux_2_36", "3.13")
             run([*pip, "download", "--no-cache-dir", "--no-deps", *target, f"--dest={folder}", *pins])
 
     return built("research-wheels", fingerprint([Path(__file__)], time.strftime("%Y-%m")), build)
