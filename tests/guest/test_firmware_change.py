@@ -30,8 +30,8 @@ from pathlib import Path
 import httpx
 from jetbridge.config.settings import Settings
 from jetbridge.service.allinone import AllInOne
-from tests.system.support.cloud import Cloud
-from tests.system.support.moves import Guest, post
+from tests.system.cloud import Cloud
+from tests.system.moves import Guest, post
 
 folder, uri, disk, script = sys.argv[1:]
 cloud = Cloud(Path(folder))
