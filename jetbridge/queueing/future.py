@@ -67,6 +67,10 @@ class Future:
         if time > self.now:
             heapq.heappush(self._events, (time, ("", "")))
 
+    @property
+    def has_hand_overs(self) -> bool:
+        return bool(self._free_at)
+
     def next_change(self) -> datetime | None:
         return self._events[0][0] if self._events else None
 

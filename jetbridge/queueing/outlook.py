@@ -115,7 +115,9 @@ class _Run:
         state = future.state()
         planner = Planner(state)
         planner.table.preemption |= self._has_preemptible and any(each.preemptible for each in self._backlog.shortest())
-        has_moved_slots = future.review(planner.table)
+        if future.review(planner.table):  # the scheduler stores the slots' hosts, and plans from those
+            self._work += _pass_work(planner)
+            return True
         short_pass = ShortPass(planner, self._backlog, open_hosts, self._expiries)
         short_pass.run()
         self._work += _pass_work(planner)
@@ -125,7 +127,7 @@ class _Run:
         has_preempted = self._preempt(planner.preemptions)
         if planner.starts:
             return self._apply_starts(short_pass)
-        return has_preempted or has_moved_slots or self._release_idle(state)
+        return has_preempted or self._release_idle(state)
 
     def _apply_starts(self, short_pass: ShortPass) -> bool:
         """Return whether a request could follow at once, because the order or the chosen devices now allow it."""
@@ -160,6 +162,8 @@ class _Run:
             # Whether a release helps depends on the promises that would then be made.
             head = self._backlog.first(state, max(len(self._deciding), 2 * state.rules.depth))
             self._deciding = [each.server for each in head]
+            if self._future.has_hand_overs:  # it also depends on how long those still take
+                self._future.wake_at(state.now + timedelta(seconds=REVIEW_SECONDS))
             return False
         self._idle_victims += [each for each in state.holders if each.server in release.victims]
         self._after_idle.add(release.server)

@@ -38,6 +38,16 @@ class Slot:
     bookings: list[tuple[str, Booking]] = field(default_factory=list)
 
 
+def _members(state: State) -> dict[str, list[Holder]]:
+    """Return the holders in reservations by server, oldest turn first. The first ones carry on if not all can."""
+    down = {host.name for host in state.hosts if host.down}
+    holders = (each for each in state.holders if each.reservation is not None and each.host not in down)
+    members: dict[str, list[Holder]] = {}
+    for holder in sorted(holders, key=lambda each: (each.started or datetime.min, each.server)):
+        members.setdefault(holder.server, []).append(holder)
+    return members
+
+
 def _borrowers(state: State) -> dict[str, str]:
     """Return the host of each server that borrows."""
     return {each.server: each.host for each in state.holders if each.borrows}
@@ -56,12 +66,8 @@ class Timetable:
         self._reservations = {each.id: each for each in state.reservations if each.end > state.now}
         self._firm: dict[str, Calendar] = {}
         self._actual: dict[str, Calendar] = {}
-        self._members: dict[str, list[Holder]] = {}  # by server
+        self._members = _members(state)
         self._claims = frozenset((each.server, each.host) for each in state.holders)
-        down = {host.name for host in state.hosts if host.down}
-        for holder in state.holders:
-            if holder.reservation is not None and holder.host not in down:
-                self._members.setdefault(holder.server, []).append(holder)
         self._holds = self._holds_by_host(state.holders)
         self.preemption = any(each.preemptible for servers in (state.holders, state.waiting) for each in servers)
         self.borrowers = _borrowers(state)
