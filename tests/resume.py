@@ -18,7 +18,7 @@ import pytest
 from tests.outcomes import FAILED, PASSED, SKIPPED, VARIABLE, Entry, append, append_failure, latest
 
 IN_ORDER = "in_order"
-SETTINGS = ("DEPLOYMENT", "DATABASE", "PLACEMENT", "RELEASE")
+SETTINGS = ("DEPLOYMENT", "DATABASE", "PLACEMENT", "RELEASE", "PYTHON")
 """The JETBRIDGE_TEST_* variables with which one suite runs the same test several times."""
 
 
