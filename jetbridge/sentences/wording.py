@@ -199,6 +199,10 @@ _REFUSALS = {
         "A reservation of the project could not be kept after this change", "after_reservation"
     ),
     "refused.reservation": Words("These servers cannot be reserved for that time[, but they can from {earliest:time}]"),
+    "refused.reservation_too_far": Words(
+        "These servers cannot be reserved before {earliest:time}, and only an administrator can reserve that far ahead",
+        "ask_admin",
+    ),
     "refused.job_owner": Words("Only the server's owner can run a job on it. Use a server of your own"),
     "refused.has_job": Words("The server has a job. Wait for its end, because a stop cancels the job"),
     "refused.job_keeps": Words("The server's job keeps it running, so no job can wait behind it. Wait for its end"),

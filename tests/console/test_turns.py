@@ -182,6 +182,15 @@ def test_a_refused_reservation_offers_the_earliest_time_and_the_timeline_shows_b
     expect(timeline(page).locator(".label")).to_have_text(["thesis member"])
 
 
+def test_a_member_is_not_offered_a_start_that_only_an_admin_can_reserve(page, cloud):
+    held = {"flavor": "t4.x1", "start": "now", "duration": "31d"}
+    cloud.client.post(f"{cloud.url}/jetbridge/v1/reservations", json={"reservation": held}).raise_for_status()
+    sign_in(page, cloud, "member", "queue")
+    button(page, "Reserve GPUs").click()
+    submit(page, "Reserve", {"Duration": "2h"})
+    expect(page.get_by_role("dialog")).to_contain_text("only an administrator can reserve that far ahead")
+
+
 def test_only_a_reservation_that_can_work_is_offered(page, cloud):
     cloud.flavor("spot", GPU | {"jetbridge:preemptible": "true"})
     cloud.flavor("pair", {"pci_passthrough:alias": "GPU:2"})

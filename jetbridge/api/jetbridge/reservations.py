@@ -335,10 +335,12 @@ def _refusal(call: Call, new: NewReservation, spec: RequestSpec, start: datetime
     """Build the error response, which also has the earliest start as a field."""
     earliest = datetime.fromisoformat(grant["earliest"]) if grant["earliest"] else None
     reason, (_, max_advance) = grant["reason"], _member_limits(call)
+    code = "refused.reservation"
     if earliest is not None:
         reason += f" The earliest start is {timestamp(earliest)}."
         if max_advance is not None and (earliest - utcnow()).total_seconds() > max_advance:
             reason += " Only an admin can reserve that far ahead."
+            code = "refused.reservation_too_far"
     what = f"{new.count} server{'s' * (new.count > 1)} of flavor {spec.flavor.name}"
     error = ReservationRefused(what=what, start=timestamp(start), duration=new.duration, reason=reason)
     body: dict[str, Any] = {
@@ -349,7 +351,7 @@ def _refusal(call: Call, new: NewReservation, spec: RequestSpec, start: datetime
     }
     # A sentence shows no seconds, and its time must be granted when it is typed back.
     whole_minute = earliest and earliest + (datetime.min - earliest) % timedelta(minutes=1)
-    body["sentence"] = Sentence.of("refused.reservation", earliest=whole_minute).view()
+    body["sentence"] = Sentence.of(code, earliest=whole_minute).view()
     return JSONResponse({"error": body}, error.http_status)
 
 

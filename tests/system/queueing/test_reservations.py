@@ -268,6 +268,15 @@ def test_options_limit_members_and_input_is_checked(teams):
     assert "max_per_project" in teams.refused(403, small)["message"]
 
 
+def test_a_refusal_says_when_only_an_admin_can_take_the_earliest_start(teams):
+    flavor = teams.flavor(gpus(1))
+    held = teams.reserve(flavor, "admin", count=2, duration="31d")
+    refusal = teams.refused(409, flavor)
+    assert parse_time(refusal["earliest"]) == parse_time(held["end"])
+    assert "only an administrator can reserve that far ahead" in refusal["sentence"]["text"]
+    assert "but they can from" in teams.refused(409, flavor, "admin")["sentence"]["text"]
+
+
 def test_the_commands_create_list_show_and_cancel(teams, capsys):
     flavor = teams.flavor(gpus(1))
     asked = "create", "--flavor", flavor, "--count", "2", "--duration", "2h"

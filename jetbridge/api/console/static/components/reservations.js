@@ -128,6 +128,7 @@ export function reserveButton() {
       });
     } catch (error) {
       if (!(error instanceof ApiError && error.details.earliest)) throw error;
+      if (error.sentence?.code === "refused.reservation_too_far") throw error;
       const earliest = new Date(Math.ceil(Date.parse(error.details.earliest) / MINUTE) * MINUTE);
       start.value = localValue(earliest);
       throw new Error(
