@@ -95,7 +95,7 @@ stock: $(VENV)/.lab ## The tutorial on default Debian hosts. DEBIAN chooses 12 o
 
 training: $(VENV)/.lab ## Real PyTorch between two hosts, and as a job with conda
 	@scripts/setup torch
-	$(ISOLATING_PYTEST) --long tests/guest/test_torchrun.py tests/guest/test_real_programs.py tests/guest/test_torch_check.py
+	$(ISOLATING_PYTEST) --long $(addprefix tests/guest/test_,torchrun.py real_programs.py torch_check.py borrowing.py)
 
 driver: $(VENV)/.lab ## The driver recipe with real apt and libcuda, and `image prepare --research`
 	$(ISOLATING_PYTEST) --long $(addprefix tests/guest/test_,real_libcuda.py waiting_jobs.py driver_packages.py driver_build.py research_script.py)

@@ -143,6 +143,14 @@ def test_a_target_names_every_test_file_that_does_more_with_long():
     assert [file for file in files if str(file.relative_to(ROOT)) not in recipes] == []
 
 
+def test_a_suite_names_every_guest_file_that_needs_long():
+    command = ["make", "--file", SUITES_FILE, "--dry-run", "training", "driver"]
+    recipes = subprocess.run(command, cwd=ROOT, env={"PATH": os.defpath}, capture_output=True, text=True).stdout
+    files = [file for file in ROOT.glob("tests/guest/test_*.py") if "long_only" in file.read_text()]
+    assert files
+    assert [file for file in files if str(file.relative_to(ROOT)) not in recipes] == []
+
+
 def test_the_release_run_covers_every_test_target():
     targets = set(re.findall(r"(?m)^([a-z-]+):", (ROOT / SUITES_FILE).read_text()))
     in_release, in_ci = ({suite.split()[0] for suite in suites_of(plan)} for plan in (RELEASE, CI))
