@@ -30,6 +30,7 @@ PYTHONS = range(11, 15)
 RELEASES = ("12", "13", "24.04", "26.04")
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
 CLIENTS = ("python-openstackclient", "osc-placement")
+RECOMMENDED = ("novnc", "openssh-client", "pci.ids", "restic")
 COMMANDS = {"jetbridge": "jetbridge.cli.main", "openstack": "openstackclient.shell"}
 
 _CONTROL = """\
@@ -42,7 +43,7 @@ Section: admin
 Priority: optional
 Depends: python3 (>= 3.{minor}~), python3 (<< 3.{next_minor}), libc6 (>= 2.36), libstdc++6, ca-certificates, netbase,
  {host_dependencies}
-Recommends: novnc, openssh-client, pci.ids, restic
+Recommends: {recommended}
 Description: gets a GPU, or any PCI device, into a virtual machine
  Jetbridge runs virtual machines with passed-through devices on one machine,
  on several, or in an OpenStack cloud. The package includes the openstack
@@ -97,6 +98,7 @@ def build(wheel: Path, folder: Path) -> Path:
             minor=PYTHONS.start,
             next_minor=PYTHONS.stop,
             host_dependencies=", ".join(f"{name} | {WITHOUT_LIBVIRT}" for name in host_packages()),
+            recommended=", ".join(RECOMMENDED),
         )
         _write(tree / "DEBIAN/control", control)
         _write(tree / "DEBIAN/conffiles", f"/{NEEDRESTART}\n")

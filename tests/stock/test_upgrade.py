@@ -14,7 +14,7 @@ from jetbridge.sentences.remedies import HELPER_FIX
 from jetbridge.virt.apparmor import PROFILE_WRITER_FILE
 from lab.cache import PROJECT, run
 from lab.stock_host import RELEASES, install
-from scripts.deb import host_packages
+from scripts.deb import RECOMMENDED, host_packages
 from tests.guest.installed import build_wheel
 from tests.stock.server import CONFIG, SECONDS, build_package
 from tests.system.support.transcript import commands_of, matches
@@ -41,7 +41,7 @@ def installed(request, tmp_path_factory):
         shutil.copy(each, folder / "dist")
     lines = [command.text.replace("'.[", f"'dist/{wheel.name}[") for command in commands_of(GUIDE, "console install")]
     lines += ["/opt/jetbridge/bin/pip install dist/jetbridge-0.1*.whl", "rm dist/jetbridge-0.1*.whl"]
-    lines += [f"apt satisfy --no-install-recommends 'netbase, {', '.join(host_packages())}'"]
+    lines += [f"apt satisfy --no-install-recommends 'netbase, {', '.join([*host_packages(), *RECOMMENDED])}'"]
     install(request.param, "pip", [], "\n".join(lines), folder)
     yield folder
     shutil.rmtree(folder)
