@@ -135,20 +135,17 @@ def test_a_signal_ends_every_lane_and_prints_the_table(tmp_path, send, number):
     assert not any(os.path.exists(f"/proc/{int(file.read_text())}") for file in started)
 
 
-def test_a_target_names_every_test_file_that_does_more_with_long():
-    makefile = (ROOT / SUITES_FILE).read_text()
-    recipes = " ".join(re.findall(r"(?m)^\t.* --long .*", makefile))
-    files = [file for file in ROOT.glob("tests/**/test_*.py") if re.search(r'getoption\("--long"', file.read_text())]
-    assert files
-    assert [file for file in files if str(file.relative_to(ROOT)) not in recipes] == []
-
-
-def test_a_suite_names_every_guest_file_that_needs_long():
-    command = ["make", "--file", SUITES_FILE, "--dry-run", "training", "driver"]
-    recipes = subprocess.run(command, cwd=ROOT, env={"PATH": os.defpath}, capture_output=True, text=True).stdout
-    files = [file for file in ROOT.glob("tests/guest/test_*.py") if "long_only" in file.read_text()]
-    assert files
-    assert [file for file in files if str(file.relative_to(ROOT)) not in recipes] == []
+def test_a_suite_names_every_file_that_needs_long():
+    """The suite ``load`` finds the tests marked long_only by itself, but only in pytest's default folders."""
+    command = ["make", "--file", SUITES_FILE, "--dry-run", "load", "long", "training", "driver"]
+    recipes = subprocess.check_output(command, cwd=ROOT, env={"PATH": os.defpath}, text=True)
+    with_long = " ".join(line for line in recipes.splitlines() if " --long " in line)
+    texts = {str(file.relative_to(ROOT)): file.read_text() for file in ROOT.glob("tests/**/test_*.py")}
+    do_more = [name for name, text in texts.items() if re.search(r'getoption\("--long"', text)]
+    long_only = [name for name, text in texts.items() if name.startswith("tests/guest/") and "long_only" in text]
+    assert do_more
+    assert long_only
+    assert [name for name in do_more + long_only if name not in with_long] == []
 
 
 def test_the_release_run_covers_every_test_target():
