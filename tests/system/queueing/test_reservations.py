@@ -277,6 +277,17 @@ def test_a_refusal_says_when_only_an_admin_can_take_the_earliest_start(teams):
     assert "but they can from" in teams.refused(409, flavor, "admin")["sentence"]["text"]
 
 
+def test_the_refusal_for_a_released_server_also_says_when_only_an_admin_can_reserve(teams):
+    flavor = teams.flavor(gpus(1) | RELEASE)
+    server = teams.run(flavor)
+    teams.act(server, "os-stop")
+    teams.wait_released(server)
+    held = teams.reserve(flavor, "admin", count=2, duration="31d")
+    refusal = teams.refused(409, None, server=server)
+    assert parse_time(refusal["earliest"]) == parse_time(held["end"])
+    assert refusal["sentence"]["code"] == "refused.reservation_too_far"
+
+
 def test_the_commands_create_list_show_and_cancel(teams, capsys):
     flavor = teams.flavor(gpus(1))
     asked = "create", "--flavor", flavor, "--count", "2", "--duration", "2h"
