@@ -30,7 +30,7 @@ PYTHONS = range(11, 15)
 RELEASES = ("12", "13", "24.04", "26.04")
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
 CLIENTS = ("python-openstackclient", "osc-placement")
-RECOMMENDED = ("novnc", "openssh-client", "pci.ids", "restic")
+RECOMMENDED = ("novnc", "pci.ids", "restic")
 COMMANDS = {"jetbridge": "jetbridge.cli.main", "openstack": "openstackclient.shell"}
 
 _CONTROL = """\
@@ -42,7 +42,7 @@ Installed-Size: {size_kb}
 Section: admin
 Priority: optional
 Depends: python3 (>= 3.{minor}~), python3 (<< 3.{next_minor}), libc6 (>= 2.36), libstdc++6, ca-certificates, netbase,
- {host_dependencies}
+ openssh-client, {host_dependencies}
 Recommends: {recommended}
 Description: gets a GPU, or any PCI device, into a virtual machine
  Jetbridge runs virtual machines with passed-through devices on one machine,

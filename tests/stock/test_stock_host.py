@@ -104,6 +104,7 @@ class TestTutorial:
 
     def test_the_packages_are_enough(self, server):
         assert "lacks" not in server.shell("jetbridge init --dry-run")
+        assert "OpenSSH" in server.shell("ssh -V 2>&1")
 
     def test_the_commands_boot_a_guest(self, server):
         server.copy_in(server.boot_sector_image, "debian.qcow2")
