@@ -54,9 +54,11 @@ def stop(guest: Guest) -> None:
     assert hostdevs_of(guest.xml()) == ()
 
 
-def disks(cloud: Cloud) -> set[str]:
-    """Return the inode and path of every guest disk. A copy would change them."""
-    return set(cloud.machine.run("find /var/lib -name root.qcow2 -exec stat -c '%i %n' {} +").splitlines())
+def disk_of(guest: Guest) -> str:
+    """Return the inode and path of the guest's only disk. A copy would change them."""
+    find = f"find /var/lib -path '*/{guest.domain}*' -name root.qcow2 -exec stat -c '%i %n' {{}} +"
+    (found,) = guest.cloud.machine.run(find).splitlines()
+    return found
 
 
 def test_two_servers_take_turns_by_stop_and_start(cloud: Cloud, scenario: Scenario) -> None:
@@ -67,8 +69,7 @@ def test_two_servers_take_turns_by_stop_and_start(cloud: Cloud, scenario: Scenar
     stop(first)
     second = Guest(cloud, cloud.create("edu-turns", "yours", "counting-guest"))
     check_guest_uses_device(second, 1)
-    before = disks(cloud)
-    assert len(before) == 2
+    before = disk_of(first), disk_of(second)
     with pytest.raises(ConflictException, match=f"openstack server stop {second.id}"):
         cloud.sdk.compute.start_server(first.id)
 
@@ -84,7 +85,7 @@ def test_two_servers_take_turns_by_stop_and_start(cloud: Cloud, scenario: Scenar
     cloud.machine.run(f"kill -9 $(cat /run/libvirt/qemu/{second.domain}.pid)")
     cloud.state_is(second.id, "SHUTOFF")
     assert cloud.devices()[EDU.address]["instance_uuid"] == second.id, "a crash releases nothing"
-    assert disks(cloud) == before
+    assert (disk_of(first), disk_of(second)) == before
 
 
 def test_two_servers_take_turns_by_preemption(cloud: Cloud, scenario: Scenario) -> None:
@@ -96,13 +97,13 @@ def test_two_servers_take_turns_by_preemption(cloud: Cloud, scenario: Scenario) 
     scenario.evidence.append(check_guest_uses_device(urgent, 1))
     assert "guest: power button" in preemptible.console()
     assert hostdevs_of(preemptible.xml()) == ()
-    before = disks(cloud)
+    before = disk_of(preemptible), disk_of(urgent)
 
     stop(urgent)
     scenario.evidence.append(check_guest_uses_device(preemptible, 2))
     cloud.sdk.compute.start_server(urgent.id)
     scenario.evidence.append(check_guest_uses_device(urgent, 2))
-    assert disks(cloud) == before
+    assert (disk_of(preemptible), disk_of(urgent)) == before
 
 
 def test_a_device_returns_to_its_guest_pci_address(cloud: Cloud, scenario: Scenario) -> None:
@@ -129,7 +130,7 @@ def test_a_released_server_goes_from_one_device_to_two_on_the_same_disk(cloud: C
     cloud.state_is(guest.id, "ACTIVE")
     guest.wait_ready()
     assert len(guest.report().of("nic")) == 1
-    before = disks(cloud)
+    before = disk_of(guest)
 
     cloud.sdk.compute.stop_server(guest.id)
     cloud.state_is(guest.id, "SHUTOFF")
@@ -140,5 +141,5 @@ def test_a_released_server_goes_from_one_device_to_two_on_the_same_disk(cloud: C
     proofs = guest.report().of("nic")
     assert {(proof.facts["mac"], proof.dma) for proof in proofs} == {(NIC0.mac, True), (NIC1.mac, True)}
     assert int(re.findall(r"boots on this disk: (\w+)", guest.console())[-1], 16) == 2
-    assert (len(before), disks(cloud)) == (1, before)
-    scenario.evidence += [*map(str, proofs), *before]
+    assert disk_of(guest) == before
+    scenario.evidence += [*map(str, proofs), before]
