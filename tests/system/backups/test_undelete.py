@@ -316,6 +316,31 @@ def test_a_server_that_got_a_new_disk_and_was_deleted_after_the_backup_can_be_de
     check_agreement(cloud)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("in_backup", ["shelved", "running elsewhere", "stopped elsewhere"])
+def test_the_volume_of_such_a_server_keeps_what_was_written_after_the_backup(launch, adopt, in_backup):
+    cloud = launch(hosts(2))
+    guest = Guest.boot(cloud, GPU, on="h1")
+    volume = Volume.attached_with_marker(guest)
+    if in_backup != "running elsewhere":
+        guest.do("shelve" if in_backup == "shelved" else "os-stop")
+    with forgotten(cloud):
+        if in_backup == "shelved":
+            guest.do("unshelve")
+        else:
+            migrate(guest, "h2")
+        volume.write("newer than the backup")
+        deleted(guest)
+    adopt(cloud, "--yes")
+    guest.wait_stable()
+    remove(guest)
+    volume.wait("available")
+    reader = Guest.boot(cloud, {})
+    volume.attach(reader).raise_for_status()
+    assert volume.wait("in-use").read_in(reader) == "newer than the backup"
+    check_attachments(cloud)
+
+
 @pytest.fixture(scope="module")
 def shared_site(tmp_path_factory):
     folder = tmp_path_factory.mktemp("members")
