@@ -6,11 +6,11 @@ RADEON = """card=/run/stand-in/0000:05:00.0
 mkdir -p $card/power $card/drm/renderD128 /dev/dri; cd $card
 echo 0x1002 >vendor; echo 0x744c >device; echo 0x030000 >class; echo active >power/runtime_status
 head -c 64 /dev/zero >config; for bar in 0 1 2 3 4 5; do echo 0xc0000000 0xc0ffffff 0x40200; done >resource
-ln -s ../amdgpu driver; echo {percent} >/run/utilisation; ln -s /run/utilisation gpu_busy_percent; cd /
+ln -s ../amdgpu driver; echo {percent} >gpu_busy_percent; cd /
 mount --bind /run/stand-in /sys/bus/pci/devices
 setsid sleep 86400 </dev/null >/dev/dri/renderD128 2>&1 &
 """
-"""Replaces the guest's list of PCI devices with a Radeon that a process has open. Its load is in /run/utilisation."""
+"""Replaces the guest's list of PCI devices with a Radeon that a process has open."""
 
 
 def small_linux_reporting(percent):
