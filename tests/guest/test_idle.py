@@ -72,8 +72,7 @@ def test_a_cloud_init_guest_goes_idle_is_warned_and_makes_way_with_its_files_int
     assert (idle_actions(holder), waiting.show()["status"]) == ([], "BUILD")
     assert all(load_of(holder)["load"][name] is not None for name in ("cpu", "disk", "network"))
 
-    # The work closes the card. Sampling an open one starts twice the processes, which in an emulated guest on a slow
-    # machine alone takes more CPU time than an idle server may use.
+    # Close the card. Under slow emulation, sampling an open one takes more CPU time than an idle server may use.
     machine.ssh(holder.address, "echo results >results; sudo pkill -xf 'sleep 86400'")
     until(lambda: load_of(holder)["idle"]["release_at"], pause=5)
     assert holder.show()["status"] == "ACTIVE"

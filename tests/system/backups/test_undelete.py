@@ -4,6 +4,7 @@ import json
 import shutil
 import subprocess
 import sys
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -288,18 +289,25 @@ def test_after_a_restore_an_undeleted_server_is_adopted_and_a_deleted_one_is_not
     check_agreement(cloud)
 
 
+@contextmanager
+def moved_after_the_backup(guest, in_backup):
+    """Make a backup, and give the server a new disk. Restore the backup after the block."""
+    if in_backup != "running elsewhere":
+        guest.do("shelve" if in_backup == "shelved" else "os-stop")
+    with forgotten(guest.cloud):
+        if in_backup == "shelved":
+            guest.do("unshelve")
+        else:
+            migrate(guest, "h2")
+        yield
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("in_backup", ["shelved", "running elsewhere", "stopped elsewhere"])
 def test_a_server_that_got_a_new_disk_and_was_deleted_after_the_backup_can_be_deleted_again(launch, adopt, in_backup):
     cloud = launch(hosts(2))
     guest = Guest.boot(cloud, GPU, on="h1")
-    if in_backup != "running elsewhere":
-        guest.do("shelve" if in_backup == "shelved" else "os-stop")
-    with forgotten(cloud):
-        if in_backup == "shelved":
-            guest.do("unshelve")
-        else:
-            migrate(guest, "h2")
+    with moved_after_the_backup(guest, in_backup):
         folder = deleted(guest)
     adopt(cloud, "--yes")
     guest.wait_stable()
@@ -322,13 +330,7 @@ def test_the_volume_of_such_a_server_keeps_what_was_written_after_the_backup(lau
     cloud = launch(hosts(2))
     guest = Guest.boot(cloud, GPU, on="h1")
     volume = Volume.attached_with_marker(guest)
-    if in_backup != "running elsewhere":
-        guest.do("shelve" if in_backup == "shelved" else "os-stop")
-    with forgotten(cloud):
-        if in_backup == "shelved":
-            guest.do("unshelve")
-        else:
-            migrate(guest, "h2")
+    with moved_after_the_backup(guest, in_backup):
         volume.write("newer than the backup")
         deleted(guest)
     adopt(cloud, "--yes")
