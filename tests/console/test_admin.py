@@ -4,15 +4,12 @@ import gzip
 import subprocess
 
 import httpx
-import pytest
 import yaml
 from playwright.sync_api import expect
 
 from jetbridge.api.compute.keypairs import generate
 from tests.console.conftest import PASSWORD
 from tests.console.steps import button, check_layout, confirm, sign_in, submit
-
-pytestmark = pytest.mark.ci
 
 
 def test_a_public_key_is_added_and_deleted_and_a_private_key_is_never_sent(page, cloud):

@@ -23,8 +23,6 @@ from tests.system.support.cloud import T4_ALIAS, fleet, gpu, host, running
 from tests.system.support.drains import held_drain
 from tests.system.support.queues import gpus
 
-pytestmark = pytest.mark.ci
-
 DURATION = "Needed for (optional)"
 
 

@@ -1,6 +1,5 @@
 """Draining and enabling a host."""
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.console.steps import confirm, link, serious_violations, visit
@@ -8,8 +7,6 @@ from tests.system.support.cloud import fleet, gpu, host, running
 from tests.system.support.drains import held_drain
 from tests.system.support.moves import Guest, delete_all
 from tests.system.support.volumes import Volume
-
-pytestmark = pytest.mark.ci
 
 
 def test_a_drain_reports_each_server_and_can_be_repeated(page, tmp_path):

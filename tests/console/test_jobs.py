@@ -23,9 +23,8 @@ from tests.system.support.jobs import EMPTY_ARCHIVE, Jobs
 from tests.system.support.queues import gpus
 from tests.system.support.teams import with_users
 
-pytestmark = pytest.mark.ci
 
-
+@pytest.mark.ci
 def test_a_member_launches_with_a_job_and_runs_another(page, cloud):
     flavor = cloud.flavor("for-jobs", {})
     sign_in(page, cloud, "member", f"launch?flavor={flavor}")

@@ -62,7 +62,6 @@ def test_each_step_shows_its_data_and_a_command_that_confirms_it(page, demo, nam
         assert text in "\n".join(outputs.values())
 
 
-@pytest.mark.ci
 def test_next_and_back_step_and_the_address_keeps_the_step(page, demo):
     visit(page, demo, "journeys")
     link(page, "Create inference").click()

@@ -1,11 +1,8 @@
 """A member finds Learn and searches the manual."""
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.console.steps import button, check_layout, link, sign_in
-
-pytestmark = pytest.mark.ci
 
 
 def test_a_member_plays_the_journey_and_sees_the_answers_on_a_phone(page, cloud):

@@ -14,8 +14,6 @@ from tests.system.support.cloud import fleet, gpu, host
 from tests.system.support.firmware import add_image
 from tests.system.support.moves import Guest
 
-pytestmark = pytest.mark.ci
-
 FLAVOR = "gpu.GPU"
 PHONE, DESKTOP = {"width": 360, "height": 800}, {"width": 1440, "height": 1000}
 both_widths = pytest.mark.parametrize("size", [PHONE, DESKTOP], ids=["phone", "desktop"])
@@ -81,6 +79,7 @@ def test_an_owner_extends_stops_starts_and_queues_from_the_list(page, cloud, siz
     expect(train).to_contain_text("Expected to start in 8 h")
 
 
+@pytest.mark.ci
 def test_a_result_is_one_click_away_and_the_states_are_those_of_the_command(page, cloud):
     small = cloud.flavor("small", {})
     ids = {name: boot_as(cloud, "member", name, small) for name in ("plain", "paused", "shelved", "job")}

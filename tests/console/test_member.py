@@ -32,8 +32,6 @@ from tests.system.support.cloud import fleet, gpu, host
 from tests.system.support.firmware import add_image
 from tests.system.support.moves import Guest
 
-pytestmark = pytest.mark.ci
-
 FLAVOR = "gpu.GPU"
 SCHEDULERS_TERMS = ("Filter", "Scheduling", "pci_passthrough", "jetbridge:", "alias", "claim", "0000:")
 
@@ -182,6 +180,7 @@ def test_the_form_warns_of_user_data_that_cloud_init_would_ignore_and_sends_it_u
     assert user_data(cloud, launch(page, "train")) == "ls"
 
 
+@pytest.mark.ci
 def test_the_form_offers_the_queue_while_the_gpu_is_busy_and_the_turn_comes(page, cloud):
     set_rules(cloud, time_limit="8h")
     holder = boot_as(cloud, "outsider", "secret-holder", cloud.generated)

@@ -11,8 +11,6 @@ from prometheus_client.parser import text_string_to_metric_families
 from jetbridge.compute.periodic_audit import record_audit
 from tests.system.support.cloud import fleet, gpu, host, running
 
-pytestmark = pytest.mark.ci
-
 RULES = Path(__file__).parents[2] / "packaging" / "prometheus" / "alerts.yml"
 
 
@@ -27,6 +25,7 @@ def metric_sum(text, name, **labels):
     return sum(s.value for s in samples if s.name == f"jetbridge_{name}" and labels.items() <= s.labels.items())
 
 
+@pytest.mark.ci
 def test_metrics_count_devices_boots_stages_and_audit_findings(tmp_path):
     one = host("one", [gpu(1), gpu(2), gpu(3)], simulate={"fail": {"define_domain": {"times": 1}}})
     with running(tmp_path, fleet(one)) as cloud:
@@ -57,6 +56,7 @@ def test_metrics_count_devices_boots_stages_and_audit_findings(tmp_path):
     promtool("check", "metrics", text=text)
 
 
+@pytest.mark.ci
 def test_the_alert_rules_are_valid_and_fire():
     promtool("check", "rules", RULES)
     promtool("test", "rules", Path(__file__).with_name("alert-cases.yml"))

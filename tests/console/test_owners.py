@@ -12,8 +12,6 @@ from tests.console.steps import boot_as, button, check_layout, commands, more_op
 from tests.system.support import routed
 from tests.system.support.volumes import Volume
 
-pytestmark = pytest.mark.ci
-
 
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory):

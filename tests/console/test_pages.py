@@ -9,8 +9,6 @@ from jetbridge.config.settings import Settings
 from tests.console.steps import button, layout_problems, link, serious_violations, visit, wait_until_loaded
 from tests.system.support.cloud import fleet, gpu, host, running
 
-pytestmark = pytest.mark.ci
-
 
 def test_the_fleet_counts_devices_and_filters_hosts(page, demo):
     page.goto(demo.url)
@@ -95,7 +93,7 @@ def test_bad_links_and_outages_say_what_to_do(page, demo):
     expect(page.locator("tbody tr")).to_have_count(2)
 
 
-@pytest.mark.parametrize(("scheme", "width"), [("light", 1440), ("dark", 360)])
+@pytest.mark.parametrize(("scheme", "width"), [("light", 1440), pytest.param("dark", 360, marks=pytest.mark.ci)])
 def test_every_page_passes_axe_and_fits_the_screen(page, demo, scheme, width):
     good, bad = demo.servers["training"], demo.servers["bad-host"]
     page.emulate_media(color_scheme=scheme)

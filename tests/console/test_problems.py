@@ -10,8 +10,7 @@ from tests.console.steps import submit_password
 from tests.system.support.problems import CASES
 from tests.system.support.problems import start as start
 
-pytestmark = pytest.mark.ci
-
+IN_CI = ("card_lost", "host_down")
 WITHOUT_NOTICE = (
     *("backup_not_set_up", "flavors_leave_gpus", "servers_failed"),
     *("host_disabled", "host_revoked", "card_disabled", "drive_kept"),
@@ -40,7 +39,9 @@ def on_the_first_page(browser, site):
         return steady(card.text_content())
 
 
-@pytest.mark.parametrize("kind", [kind.value for kind in RULES])
+@pytest.mark.parametrize(
+    "kind", [pytest.param(kind.value, marks=pytest.mark.ci if kind.value in IN_CI else ()) for kind in RULES]
+)
 def test_a_problem_shows_in_all_four_places_and_goes(kind, start, browser, capsys):
     with CASES[kind](start) as site:
         [problem] = site.listed_problems(kind)

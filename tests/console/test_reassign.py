@@ -8,8 +8,6 @@ from tests.console.steps import boot_as, button, check_layout, sign_in, submit
 from tests.system.support.cloud import fleet, gpu, host
 from tests.system.support.volumes import Volume
 
-pytestmark = pytest.mark.ci
-
 USERS = {
     "admin": "admin:admin",
     "ann": "vision:member",

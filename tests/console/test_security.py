@@ -16,11 +16,10 @@ from tests.console.steps import (
     visit,
 )
 
-pytestmark = pytest.mark.ci
-
 MARKUP = "<img src=x onerror=alert(1)>\"'&amp;"
 
 
+@pytest.mark.ci
 def test_a_member_sees_no_host_and_no_other_project(page, cloud):
     foreign = boot_as(cloud, "outsider", "secret-model")
     refused = boot_as(cloud, "member", "refused", "t4.x3", "ERROR")
@@ -51,6 +50,7 @@ def test_a_member_sees_no_host_and_no_other_project(page, cloud):
     assert owners.json() == {"owners": {}}
 
 
+@pytest.mark.ci
 def test_sign_in_keeps_the_deep_link_and_sign_out_revokes_the_token(page, cloud):
     page.goto(f"{cloud.url}/ui/#/servers/{boot_as(cloud, 'member', 'shared')}")
     submit_password(page, "reader", "wrong")
@@ -65,6 +65,7 @@ def test_sign_in_keeps_the_deep_link_and_sign_out_revokes_the_token(page, cloud)
     assert httpx.get(f"{cloud.url}/compute/v2.1/servers", headers={"X-Auth-Token": token}).status_code == 401
 
 
+@pytest.mark.ci
 def test_names_with_markup_stay_text(page, cloud):
     flavor = cloud.flavor(MARKUP, {"pci_passthrough:alias": "GPU:1"})
     server = boot_as(cloud, "member", MARKUP, flavor, description=MARKUP)
@@ -88,6 +89,7 @@ def test_names_with_markup_stay_text(page, cloud):
     cloud.client.delete(f"/flavors/{flavor}")
 
 
+@pytest.mark.ci
 def test_the_browser_enforces_the_content_security_policy(browser, demo):
     with browser.new_page() as page:
         policy = page.goto(f"{demo.url}/ui/").headers["content-security-policy"]
@@ -98,6 +100,7 @@ def test_the_browser_enforces_the_content_security_policy(browser, demo):
     assert "unsafe" not in policy
 
 
+@pytest.mark.ci
 def test_a_page_of_another_origin_cannot_act_on_a_cloud_without_passwords(page, demo, cloud):
     page.goto(f"{cloud.url}/jetbridge/v1")  # the same host name with another port
     target = f"{demo.url}/compute/v2.1/servers/{demo.servers['inference']['id']}"
@@ -110,6 +113,7 @@ def test_a_page_of_another_origin_cannot_act_on_a_cloud_without_passwords(page, 
     assert response.value.status == 403
 
 
+@pytest.mark.ci
 def test_only_files_of_the_console_are_served(demo):
     assert httpx.get(f"{demo.url}/ui/main.js").status_code == 200
     assert httpx.get(f"{demo.url}/ui/%2e%2e/site.py").status_code == 404

@@ -11,8 +11,6 @@ from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import boot_as, button, check_layout, lane, link, row, sign_in, timeline
 from tests.system.support.cloud import fleet, gpu, host
 
-pytestmark = pytest.mark.ci
-
 USERS = {"admin": "admin:admin", "dan": "speech:member"} | dict.fromkeys(("ann", "amy", "carol"), "vision:member")
 A100 = {"vendor_id": "10de", "product_id": "20b5"}
 CARDS = host("gpu1", [gpu(bus, **A100) for bus in (0x3B, 0x5E, 0xAF)])
@@ -88,6 +86,7 @@ def check_both_themes(page, name):
         check_layout(page, f"{name}-{scheme}")
 
 
+@pytest.mark.ci
 def test_a_busy_week_with_limits_for_a_member_and_an_admin(page, lab):
     lab.ran(("amy", "day", 22, 14), ("dan", "day", 23, 18), ("carol", "day", 30, 26))
     lab.ran(("ann", "day", 13, 5), ("ann", "day", 16, 9), ("amy", "slice", 20, 12), ("dan", "slice", 15, 7))

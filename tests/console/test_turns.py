@@ -25,8 +25,6 @@ from tests.console.steps import (
 )
 from tests.system.support.cloud import fleet, gpu, host
 
-pytestmark = pytest.mark.ci
-
 GPU = {"pci_passthrough:alias": "GPU:1"}
 
 

@@ -12,8 +12,6 @@ from tests.console.conftest import PASSWORD, cloud_with_users
 from tests.console.steps import boot_as, button, check_layout, sign_in, visit
 from tests.system.support.cloud import fleet, gpu, host
 
-pytestmark = pytest.mark.ci
-
 USERS = {"admin": "admin:admin", "ann": "vision:member", "=bo": "vision:member", "cem": "speech:member"}
 HELD = {
     "ann": (datetime(2024, 1, 31, 12), datetime(2024, 2, 2)),
@@ -47,6 +45,7 @@ def download(page, cloud, capsys, user):
     return started.value.suggested_filename, [list(row.values())[:-2] for row in rows]
 
 
+@pytest.mark.ci
 def test_a_month_and_a_range_equal_their_file_and_command(page, cloud, capsys):
     sign_in(page, cloud, "admin", "usage?period=2024-02")
     expect(page.get_by_label("Period").locator(":checked")).to_have_text("February 2024")

@@ -79,7 +79,6 @@ cat >/tmp/reporter <<'END'\n{RELEASED_REPORTER}END\nsetsid sh /tmp/reporter &\n"
     guest.delete()
 
 
-@pytest.mark.ci
 def test_a_guest_with_an_unassigned_bar_is_unusable(machine):
     guest = boot_small_linux(machine, "narrow", f"dmesg | grep {ADDRESS}\n({BOOT_PART})\n", UNASSIGNABLE)
     assert "failed to assign" in guest.log()
@@ -116,7 +115,6 @@ def test_an_xid_in_the_kernels_log_reaches_the_owner_once_although_it_floods(mac
     guest.delete()
 
 
-@pytest.mark.ci
 def test_a_cloud_init_guest_knows_itself_and_its_project_by_name(machine, vm):
     peer = boot_small_linux(machine, "peer", "")
     vm.log(CLOUD_INIT_DONE)

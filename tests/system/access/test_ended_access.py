@@ -25,7 +25,7 @@ from tests.system.support.releases import SECOND as SECOND_RELEASE
 from tests.system.support.teams import Teams, with_users
 from tests.unit.archives import export_bytes
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 USERS = "/jetbridge/v1/users"
 FIRST, SECOND = "first password", "second password"
@@ -155,6 +155,7 @@ def test_a_new_project_ends_an_export_and_frees_its_server(teams):
     assert "the download ended early" in teams.ok("GET", path)["export"]["error"]
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_restore_keeps_removals_and_new_passwords_and_names_what_it_brings_back(tmp_path, capsys, monkeypatch):
     def restore():

@@ -13,7 +13,7 @@ from tests.system.support.laptops import Output, Site, Terminal
 from tests.system.support.teams import with_users
 from tests.system.support.turns import ONE_MACHINE
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 OURS = "/jetbridge/v1"
 PUBLIC_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f"

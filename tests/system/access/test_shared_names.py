@@ -15,8 +15,6 @@ from tests.system.support.releases import FIRST
 from tests.system.support.volumes import Volume
 from tests.unit.api.app import PasswordFile
 
-pytestmark = pytest.mark.ci
-
 ADMIN, MEMBER = ("admin", "pw"), ("member", "pw")
 WORDS = ("host", "device", "free", "failed", "found", "step", "Error", "cancelled")
 ADMIN_COMMANDS = ("jetbridge devices", "jetbridge journey", "compute service")

@@ -16,7 +16,7 @@ from tests.system.support.laptops import Site
 from tests.system.support.reservations import reservation_settings
 from tests.system.support.turns import ONE_MACHINE
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 @pytest.fixture(scope="module")
@@ -74,6 +74,7 @@ def test_a_reservation_is_made_once_and_shown(site, proxy, capsys):
     assert stored["id"] in capsys.readouterr().out
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_server_and_a_job_are_found_after_a_restart_of_the_service(site, proxy):
     def restart(method, path):

@@ -12,7 +12,7 @@ from openstack.connection import Connection
 
 from tests.system.support.cloud import Cloud, fleet, gpu, host, running
 
-pytestmark = [pytest.mark.ci, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 VERSIONS = ["2.1", "2.37", "2.47", "2.79", "2.96"]
 
@@ -40,6 +40,7 @@ def flavor(sdk: Connection) -> Any:
     return created
 
 
+@pytest.mark.ci
 def test_the_compute_proxy_operates_a_server(sdk: Connection, cloud: Cloud, flavor: Any) -> None:
     created = sdk.compute.create_server(name="sdk", image_id=cloud.image(), flavor_id=flavor.id, networks="none")
     server = sdk.compute.wait_for_server(created, wait=60)
@@ -77,6 +78,7 @@ def test_the_cloud_layer_boots_and_deletes_a_server(sdk: Connection, cloud: Clou
     assert sdk.list_servers() == []
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("version", VERSIONS)
 def test_boot_list_and_delete_work_at_each_microversion(cloud: Cloud, flavor: Any, version: str) -> None:
     fixed = connect(cloud, compute_default_microversion=version)

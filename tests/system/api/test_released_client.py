@@ -16,7 +16,7 @@ from tests.system.support.moves import Guest
 from tests.system.support.released_agents import VERSION, unpack
 from tests.system.support.reservations import reservation_settings
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 RELEASE = "92229aa6"
 
@@ -28,6 +28,7 @@ def site(tmp_path_factory):
         yield Site(cloud)
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_it_boots_runs_a_job_moves_backs_up_stops_and_deletes(site, tmp_path, tmp_path_factory):
     release = unpack(RELEASE, tmp_path_factory.mktemp("release"))

@@ -13,8 +13,6 @@ from tests.system.support.forked_commands import folder_with_commands
 from tests.system.support.laptops import Site
 from tests.system.support.reservations import reservation_settings
 
-pytestmark = pytest.mark.ci
-
 GPUS = 4
 FLEET = fleet(*(host(name, [gpu(1), gpu(2)], vcpus=32, memory_mb=131072) for name in ("h1", "h2")))
 MEMBERS = ("ana", "ali", "bo")
@@ -59,6 +57,7 @@ def test_a_launch_whose_gpu_is_taken_after_its_dry_run_joins_the_queue(site):
     assert settled_states(site, [server["id"]]) == ["waiting"]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("clients", "rounds"),
     [pytest.param(8, 1, marks=pytest.mark.slow), pytest.param(25, 10, marks=pytest.mark.long_only)],

@@ -25,7 +25,7 @@ from tests.system.support.volumes import GPU, Volume, boot, new
 from tests.unit.archives import ROOT, export_bytes
 from tests.zones import on_terminal
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 slow = pytest.mark.slow
 
 
@@ -137,6 +137,7 @@ def test_status_and_metrics_name_what_has_no_recent_backup(nightly):
     assert (seen["overdue"], "h1" in seen["error"]) == (True, False)
 
 
+@pytest.mark.ci
 @slow
 @pytest.mark.direct_hosts("starts the hosts before their credentials are restored")
 def test_everything_returns_on_a_new_installation_that_has_no_gpu(nightly):

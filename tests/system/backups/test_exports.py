@@ -22,7 +22,7 @@ from tests.system.support.transfers import more_than_the_sockets_hold
 from tests.system.support.volumes import Volume, boot, new
 from tests.unit.archives import ROOT, export_bytes
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 GPU = {"pci_passthrough:alias": "GPU:1"}
 IMPORTS = "/jetbridge/v1/imports"
 

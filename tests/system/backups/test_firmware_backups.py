@@ -11,7 +11,7 @@ from tests.system.support.firmware import add_image, boot, change_firmware, firm
 from tests.system.support.teams import with_users
 from tests.system.support.volumes import GPU, Volume
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
 @pytest.fixture
@@ -44,6 +44,7 @@ def test_a_restore_undoes_a_later_change(nightly):
     assert "hw_firmware_type" not in cloud.client.get(volume.url).json()["volume"]["volume_image_metadata"]
 
 
+@pytest.mark.ci
 def test_a_deleted_boot_volume_returns_with_its_firmware(nightly):
     cloud = nightly.cloud
     [volume] = Volume.of(guest := boot_volume(cloud, GPU))

@@ -8,9 +8,10 @@ from tests.system.support.cloud import T4, fleet, gpu, host
 from tests.system.support.lost_data import copy_databases
 from tests.system.support.moves import Guest, every_kind, prepare
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
+@pytest.mark.ci
 def test_stopped_unknown_guests_keep_their_devices(launch, tmp_path):
     cards = [gpu(1), gpu(2), gpu(3), gpu(4), mdev_card(5), mdev_card(6)]
     accelerators = [

@@ -8,7 +8,7 @@ from tests.system.support.moves import Guest, post
 from tests.system.support.restores import back_up, forgotten, hosts, restore
 from tests.system.support.volumes import GPU, Volume, volume_files
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
 def spare(guest, volume):
@@ -21,6 +21,7 @@ def doomed(guest):
     return [each["id"] for each in attached if each["delete_on_termination"]]
 
 
+@pytest.mark.ci
 def test_a_volume_that_was_spared_after_the_backup_outlives_its_server(launch):
     cloud = launch(hosts(1))
     guest = Guest.boot(cloud, {})

@@ -15,7 +15,7 @@ from tests.system.support.transfers import (
 )
 from tests.system.support.volumes import GPU, Volume, boot, hosts, new
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 @pytest.fixture
@@ -69,6 +69,7 @@ def test_a_detached_volume_has_a_fingerprint_and_is_restored_as_a_new_one(cloud)
     assert read_data(copy.file) == "newer"
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_server_is_restored_as_a_new_one_without_images(cloud):
     guest = Guest.boot(cloud, GPU, **{"OS-FLV-EXT-DATA:ephemeral": 1})

@@ -33,7 +33,7 @@ from tests.system.support.restores import adopt_fixture, forgotten, hosts, migra
 from tests.system.support.turns import ONE_MACHINE
 from tests.system.support.volumes import GPU, Volume, check_attachments
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 MIB = 1024**2
 
 
@@ -70,6 +70,7 @@ def reason(guest):
     return guest.cloud.client.get(f"{guest.cloud.url}/jetbridge/v1/servers/{guest.id}/deletion").json()["reason"]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("specs", "port"),
     [

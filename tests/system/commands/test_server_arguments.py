@@ -14,8 +14,6 @@ from tests.system.support.laptops import Site, Terminal
 from tests.system.support.reservations import reservation_settings
 from tests.system.support.turns import ONE_MACHINE
 
-pytestmark = pytest.mark.ci
-
 REFUSING = ["stop {}", "delete {}", "ssh {}", "jupyter {}", "run {} -- true", "logs {}", "jobs {}", "fetch {} results"]
 READING = [
     "cd list {}",

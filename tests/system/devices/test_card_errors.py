@@ -15,8 +15,6 @@ from tests.system.support.moves import Guest, prepare
 from tests.system.support.queues import MODELS, RELEASE, gpus, one_gpu_per_model
 from tests.system.support.teams import with_users
 
-pytestmark = pytest.mark.ci
-
 PATH = "pci0000:00/0000:00:02.4/0000:05:00.0"
 CARD = "0000:01:00.0"
 NUMA = {"cells": 2, "cpus_per_cell": 4, "memory_mb_per_cell": 8192}
@@ -120,6 +118,7 @@ def test_a_programs_fault_is_a_warning_until_the_next_start_and_tells_nobody(sit
     assert site.warnings(server) == {}
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_an_error_that_ends_a_job_is_recorded_before_the_card_is_given_back(site):
     server = site.sleeping(gpus(1) | REPORTS | RELEASE)

@@ -7,7 +7,7 @@ from tests.system.support.cloud import T4_ALIAS, fleet, gpu, host, running
 from tests.system.support.queues import WAIT
 from tests.system.support.reservations import ReservationClient, in_hours, reservation_settings
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 def card(bus, group, product, sound):
@@ -52,6 +52,7 @@ def teams(service):
     service.clear()
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(("name", "aliases", "expected"), CASES)
 def test_the_library_a_boot_and_a_waiting_server_get_the_same_devices(teams, name, aliases, expected):
     addresses = [f"0000:{address}" for address in expected]

@@ -10,7 +10,7 @@ from tests.system.support.gpu_layouts import PEERS, cells, cliques, host_side, m
 from tests.system.support.large_gpus import CARDS, large_gpus, set_version, wants, warnings
 from tests.system.support.moves import Guest, check_agreement, delete_all, flavor, remove
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 TURNS = {"jetbridge:release_on_stop": "true"}
 PREFERRED = [("preferred", "0"), ("preferred", "1")]
 HOSTS = [
@@ -91,6 +91,7 @@ def test_an_existing_server_keeps_its_layout_until_it_is_upgraded(cloud):
     assert (cells(guest.xml), audit(cloud)) == ([], [])
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_released_server_gets_the_nodes_and_cliques_of_the_cards_that_it_starts_on(cloud):
     guest = boot(cloud, 2, {**TURNS, **PEERS, "jetbridge:stay_on_host": "true"})

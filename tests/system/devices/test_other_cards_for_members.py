@@ -7,8 +7,6 @@ from tests.system.support.cloud import fleet, gpu, host, running
 from tests.system.support.queues import Queue
 from tests.system.support.teams import with_users
 
-pytestmark = pytest.mark.ci
-
 BAD, GOOD = "0000:01:00.0", "0000:02:00.0"
 
 

@@ -16,7 +16,7 @@ from tests.system.support.teams import VISION, Teams, host_of, with_users
 from tests.system.support.used_devices import DRIVE, NVME, request_cleaning, unhealthy_devices, with_drives
 from tests.system.support.volumes import Volume, new
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 ALIAS, PROFILE = {"pci_passthrough:alias": "NVME:1"}, {"accel:device_profile": "drive"}
 ADDRESS, SECOND = DRIVE["address"], {**DRIVE, "address": "0000:08:00.0"}

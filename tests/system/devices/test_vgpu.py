@@ -16,8 +16,6 @@ from tests.system.conftest import Launch
 from tests.system.support.cloud import Cloud, host, hypervisor, running
 from tests.system.support.vgpus import available_mdevs, card, vgpu_config
 
-pytestmark = pytest.mark.ci
-
 ONE_VGPU, TWO_VGPUS, FOUR_VGPUS = {"resources:VGPU": "1"}, {"resources:VGPU": "2"}, {"resources:VGPU": "4"}
 FOREIGN = "c0ffee00-0000-4000-8000-000000000001"
 
@@ -355,6 +353,7 @@ def test_unsupported_actions_with_a_vgpu_are_refused_and_the_guest_keeps_running
     assert (cloud.show(server["id"])["status"], vgpus_of(cloud, server["id"])) == ("ACTIVE", kept)
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_repeated_boots_and_deletes_leak_no_mdev_and_touch_no_foreign_one(
     cloud: Cloud, request: pytest.FixtureRequest

@@ -13,8 +13,6 @@ from tests.system.support.cloud import T4, Cloud, fleet, gpu, host
 from tests.system.support.moves import Guest, check_audit
 from tests.system.support.vgpus import vgpu_config
 
-pytestmark = pytest.mark.ci
-
 ONE_GPU = {"pci_passthrough:alias": "GPU:1"}
 A100 = {"vendor_id": "10de", "product_id": "20b5"}
 VFS = {"vfs": 3, "max_vfs": 3, "vf_product_id": "20b5", "vf_offset": 4}

@@ -10,7 +10,7 @@ from jetbridge.cli.main import run
 from jetbridge.compute.periodic_audit import record_audit
 from tests.system.support.cloud import fleet, gpu, host, running
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
 @pytest.fixture(scope="module")
@@ -63,6 +63,7 @@ def periodic_pass(cloud):
     cloud.agent("h00").periodic()
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     "work",
     [

@@ -46,7 +46,7 @@ from tests.system.support.moves import (
 )
 from tests.system.support.volumes import Volume
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 @pytest.fixture(scope="module")
@@ -61,6 +61,7 @@ def cloud(tmp_path_factory):
         cloud.stop()
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_server_with_every_kind_of_device_boots_moves_shelves_and_exports(cloud, tmp_path):
     guest = Guest.boot(cloud, EVERYTHING, "port")
@@ -409,6 +410,7 @@ def test_a_delete_waits_for_a_host_that_reconnects(cloud):
     assert guest.running_on == []
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_host_receives_no_secret_and_nothing_of_another_hosts_servers(tmp_path, monkeypatch):
     received, cast = [], SessionBus._cast

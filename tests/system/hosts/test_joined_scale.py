@@ -19,7 +19,7 @@ from jetbridge.virt.relay import copy_both_ways
 from tests.system.support.cloud import fleet, gpu, host
 from tests.system.support.joined import JoinedCloud
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 PCI_DEVICES_PATH = "/sys/bus/pci/devices"
 NAMES = [f"h{number}" for number in range(hosts.STARTS_AT_ONCE + 1)]

@@ -14,7 +14,7 @@ from tests.system.support.released_agents import PREVIOUS_RELEASE, mixed_cloud, 
 from tests.system.support.transfers import archive_of, condition_of, lose_files, restore_in_place
 from tests.system.support.volumes import GPU, Volume
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 OLDER_RELEASE = "34336089"
 
 
@@ -28,6 +28,7 @@ def domain_states(cloud, host):
     return [domain["state"] for domain in cloud.domains(host).values()]
 
 
+@pytest.mark.ci
 def test_it_boots_moves_backs_up_stops_and_deletes_a_server_with_a_volume(cloud):
     guest = Guest.boot(cloud, GPU, on="old")
     volume = Volume.attached_with_marker(guest)

@@ -23,8 +23,6 @@ from tests.system.support.moves import Guest, check_agreement, delete_all, flavo
 from tests.system.support.queues import RELEASE
 from tests.system.support.volumes import GPU, Volume, boot, create, hosts, new
 
-pytestmark = pytest.mark.ci
-
 
 @pytest.fixture(scope="module")
 def shared(tmp_path_factory):
@@ -139,6 +137,7 @@ def test_a_new_sata_drive_comes_at_the_next_start(cloud):
     delete_image(cloud, image.json()["image_id"]).raise_for_status()
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_cd_follows_its_server(cloud):
     guest, cd, other = Guest.boot(cloud, GPU | RELEASE), add_iso(cloud), add_iso(cloud)

@@ -11,7 +11,7 @@ from tests.system.support.turns import machine, shared_machine  # noqa: F401
 
 # ruff: noqa: F811
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 def hours_left(machine, server):

@@ -15,7 +15,7 @@ from tests.system.support.queues import gpus
 from tests.system.support.teams import with_users
 from tests.system.support.volumes import Volume
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 AFTER_THE_JOB = "Repeat this when the server's job has ended."
 WAIT_FIRST = "Wait for the end of the server's job before"
 

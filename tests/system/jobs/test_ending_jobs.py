@@ -14,7 +14,7 @@ from tests.system.support.laptops import Site, Terminal
 from tests.system.support.moves import Guest
 from tests.system.support.reservations import reservation_settings
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 DRAIN = "/jetbridge/v1/hosts/h1/drain"
 
 
@@ -183,6 +183,7 @@ def test_a_drain_names_the_job_and_needs_no_gpu_for_its_server(site):
     assert site.view("other", "bo")["vm_state"] == "active"
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_drain_lets_the_job_end_and_moves_other_servers_meanwhile(site):
     web = Guest(site.cloud, site.run(site.cloud.flavor("plain", {}), "admin", host="h1"))

@@ -16,8 +16,6 @@ from tests.system.support.moves import Guest
 from tests.system.support.reservations import reservation_settings
 from tests.system.support.turns import ONE_MACHINE
 
-pytestmark = pytest.mark.ci
-
 
 @pytest.fixture(scope="module")
 def shared_site(tmp_path_factory):
@@ -306,6 +304,7 @@ def test_a_slip_is_refused_before_it_waits_for_a_turn(site, words, advice):
     assert site.names() == []
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_member_lists_reads_and_cancels_experiments_with_their_commits(site, tmp_path, monkeypatch):
     def git(*words):

@@ -37,8 +37,6 @@ from tests.system.support.reservations import reservation_settings
 from tests.system.support.turns import ONE_MACHINE
 from tests.unit.virt import job_folders
 
-pytestmark = pytest.mark.ci
-
 ONE_GPU = fleet(host("h1", [gpu(1)]))
 
 
@@ -271,6 +269,7 @@ def test_the_largest_folder_fits_the_brokers_messages(launch):
     deliver_the_largest_folder(Jobs(launch(ONE_GPU)))
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 @pytest.mark.all_in_one
 def test_the_previous_releases_archive_index_and_joined_agent_work(tmp_path, tmp_path_factory):

@@ -9,7 +9,7 @@ from tests.system.support.moves import Guest
 from tests.system.support.queues import gpus, limit
 from tests.system.support.teams import with_users
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 GPU = gpus(1)
 
 
@@ -33,6 +33,7 @@ def deadline(site, server):
     return site.ok("GET", f"/jetbridge/v1/servers/{server}/deadline", user="ana")
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_running_server_keeps_its_turn_for_a_job_and_then_gives_way(site):
     flavor = site.flavor(GPU)

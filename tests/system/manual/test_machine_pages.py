@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.system.manual.page_cases import page_cases
 from tests.system.support.guides import (
     ADD_IMAGE,
     FIRST_GUIDE,
@@ -25,16 +26,17 @@ from tests.system.support.guides import (
 from tests.system.support.transcript import check_command, commands_of
 from tests.system.support.tutorial_machine import FLEET, Machine
 
-pytestmark = [pytest.mark.ci, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 MEMBER_PAGES = sorted(page.name for page in GUIDES.glob("*.md") if commands_of(page, "console member"))
 PAGES = sorted({*MEMBER_PAGES, *(page.name for page in GUIDES.glob("*.md") if commands_of(page, "console machine"))})
-IN_CI = (
+MAIN_PAGES = (
     *("backup.md", "recover.md", "install.md"),
     *("volumes.md", "images.md", "authentication.md", "remote-access.md"),
     *(FIRST_GUIDE, "take-turns.md", "reservations.md", "allow.md"),
 )
 """The main guides. `make suite NAME=load` runs all."""
+IN_CI = (FIRST_GUIDE, "take-turns.md", "backup.md")
 
 FLEETS = {FIRST_GUIDE: TWO_MODELS, "take-turns.md": (ROOT / "examples/one-gpu.yaml").read_text()}
 
@@ -99,18 +101,18 @@ def shells(machine: Machine, page: str) -> dict[str, Callable[[str], str]]:
 
 
 @pytest.mark.timeout(600)
-@pytest.mark.parametrize(
-    "page", [pytest.param(page, marks=() if page in IN_CI else pytest.mark.long_only) for page in PAGES]
-)
+@pytest.mark.parametrize("page", page_cases(PAGES, MAIN_PAGES, IN_CI))
 def test_a_guide_can_be_followed_on_the_tutorials_machine(page: str, shells: dict[str, Callable[[str], str]]) -> None:
     for person, command in steps_of(page):
         check_command(command, shells[person])
 
 
+@pytest.mark.ci
 def test_each_main_guide_has_a_transcript():
-    assert set(IN_CI) <= set(PAGES)
+    assert set(IN_CI) <= set(MAIN_PAGES) <= set(PAGES)
 
 
+@pytest.mark.ci
 def test_the_members_guide_shows_no_command_of_an_admin_or_of_openstack():
     assert not commands_of(GUIDES / FIRST_GUIDE, "console machine")
     assert not [each for each in commands_of(GUIDES / FIRST_GUIDE, "console member") if "openstack" in each.text]

@@ -11,11 +11,12 @@ from pathlib import Path
 
 import pytest
 
+from tests.system.manual.page_cases import page_cases
 from tests.system.support.forked_commands import folder_with_commands
 from tests.system.support.forked_services import ForkedService
 from tests.system.support.transcript import Shell, check_command, commands_of
 
-pytestmark = [pytest.mark.ci, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[3]
 DEFAULT_PAGES = (
@@ -23,6 +24,7 @@ DEFAULT_PAGES = (
     "how-to/quotas.md",
 )
 """The pages that run without --long."""
+IN_CI = ("tutorials/simulated-fleet.md",)
 PAGES = sorted(str(page.relative_to(ROOT / "docs")) for page in (ROOT / "docs").glob("*/*.md") if commands_of(page))
 """The pages with transcripts. Each names its service's command and state folder."""
 
@@ -34,6 +36,7 @@ def up_arguments(page: str) -> tuple[list[str], str]:
     return found[1].split(), found[2]
 
 
+@pytest.mark.ci
 def test_each_page_has_its_own_state_folder() -> None:
     folders = [up_arguments(page)[1] for page in PAGES]
     assert len(set(folders)) == len(PAGES)
@@ -63,9 +66,7 @@ def environment(tmp_path: Path, page: str) -> Iterator[dict[str, str]]:
 
 
 @pytest.mark.timeout(600)
-@pytest.mark.parametrize(
-    "page", [pytest.param(page, marks=() if page in DEFAULT_PAGES else pytest.mark.long_only) for page in PAGES]
-)
+@pytest.mark.parametrize("page", page_cases(PAGES, DEFAULT_PAGES, IN_CI))
 def test_every_command_of_a_page_shows_what_the_page_says(page: str, environment: dict[str, str]) -> None:
     shell = Shell(ROOT, environment)
     try:
@@ -75,5 +76,6 @@ def test_every_command_of_a_page_shows_what_the_page_says(page: str, environment
         shell.close()
 
 
+@pytest.mark.ci
 def test_each_main_page_has_a_transcript():
-    assert set(DEFAULT_PAGES) <= set(PAGES)
+    assert set(IN_CI) <= set(DEFAULT_PAGES) <= set(PAGES)

@@ -6,7 +6,7 @@ from tests.system.support.guides import LOG_IN, ROOT, prepare
 from tests.system.support.transcript import check_command, commands_of
 from tests.system.support.tutorial_machine import Machine
 
-pytestmark = [pytest.mark.ci, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 TERM = ROOT / "tests/data/term.md"
 PEOPLE = ("admin", "ann", "ben", "cem", "dia", "eli")

@@ -19,7 +19,7 @@ from tests.system.support.reservations import reservation_settings
 from tests.system.support.sending import CHANNELS, EMAIL, Sending
 from tests.system.support.transcript import Shell, check_command, commands_of
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 LOGIN = ("smtp-l0gin@example.org", "p%41ss&to=x w0rd")
 PAGE = Path(__file__).parents[3] / "docs/how-to/notices.md"
@@ -275,6 +275,7 @@ def test_a_new_user_does_not_inherit_the_address_of_a_removed_one(site, mail):
     assert site.cloud.client.get(site.cloud.url + EMAIL, **login).json()["email"]["unconfirmed"] is None
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_the_page_shows_what_its_commands_print(site, secure_mail, webhook, tmp_path):
     (tmp_path / "smtp.txt").write_text("\n".join([secure_mail.address, *LOGIN]))

@@ -14,7 +14,7 @@ from tests.system.support.cloud import T4, T4_ALIAS, fleet, gpu, host
 from tests.system.support.notices import Notices
 from tests.system.support.reservations import in_hours, reservation_settings
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]  # the tests move the clock
+pytestmark = pytest.mark.all_in_one  # the tests move the clock
 WAIT = {"jetbridge:wait": "7d"}
 MODELS = {
     "RTX": {"vendor_id": "10de", "product_id": "2684"},

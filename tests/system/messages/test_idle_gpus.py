@@ -8,7 +8,7 @@ from tests.system.support.notices import Notices
 from tests.system.support.queues import MODELS, WAIT, gpus, limit, one_gpu_per_model
 from tests.system.support.reservations import reservation_settings
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]  # the tests move the clock
+pytestmark = pytest.mark.all_in_one  # the tests move the clock
 IDLE = "fault.gpu_idle"
 HALF = {"ram": 131072}
 """Two of these exceed the host's memory by what it reserves."""
@@ -134,6 +134,7 @@ def test_a_card_that_is_kept_for_a_larger_request_has_only_one_notice(start, hol
     assert site.codes("admin") == [expected]
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_every_device_kind_is_noticed_and_only_the_wanted_model(start, model):

@@ -19,13 +19,12 @@ from tests.system.conftest import Launch, on_both_deployments, on_every_database
 from tests.system.support.cloud import fleet, gpu, host
 from tests.system.support.journeys import name_of, parents, requests_of, wait_for_spans
 
-pytestmark = pytest.mark.ci
-
 
 def span_summary(span: Mapping[str, Any]) -> tuple[str, str, str, str]:
     return span["seam"], span["from"], span["to"], name_of(span)
 
 
+@pytest.mark.ci
 @on_both_deployments
 def test_a_boot_is_one_trace_from_the_api_to_the_hypervisor(launch: Launch) -> None:
     cloud = launch(fleet(host("h1", [gpu(1)]), host("h2", [])))

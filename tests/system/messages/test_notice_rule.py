@@ -17,7 +17,7 @@ from tests.system.support.reservations import in_hours, reservation_settings
 from tests.system.support.sending import Sending
 from tests.system.support.teams import VISION, host_of
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 ONE_GPU = fleet(host("h1", [gpu(1)]))
 
 
@@ -200,6 +200,7 @@ def test_a_guest_that_ends_without_a_request_has_one_notice(site, end, code):
     assert site.codes() == site.codes(current=True) == [code]
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_drain_is_one_restart_and_no_news_for_a_stopped_server(launch, tmp_path):
     site = Team(launch(fleet(host("h1", [gpu(1)]), host("h2", [gpu(1)])), reservation_settings(tmp_path)))

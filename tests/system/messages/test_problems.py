@@ -10,7 +10,7 @@ from tests.system.support.notices import NOTICES
 from tests.system.support.problems import CASES
 from tests.system.support.problems import start as start
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 def test_every_kind_has_a_case():

@@ -15,7 +15,7 @@ from tests.system.support.queues import MODELS, PREEMPTIBLE, RELEASE, Queue, gpu
 from tests.system.support.reservations import ReservationClient, in_hours, parse_time, reservation_settings
 from tests.system.support.turns import ONE_MACHINE, Machine
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 class Reader(Machine, ReservationClient):

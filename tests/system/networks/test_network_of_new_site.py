@@ -9,7 +9,7 @@ from tests.system.support.cloud import fleet, host
 from tests.system.support.joined import JoinedCloud
 from tests.system.support.teams import Teams, with_users
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 
 class Site(JoinedCloud):
@@ -40,6 +40,7 @@ def site(tmp_path):
     site.stop()
 
 
+@pytest.mark.ci
 def test_the_first_real_host_brings_the_routed_network(site):
     site.start()
     site.until(site.is_routed, "the routed network is adopted")

@@ -6,7 +6,7 @@ from jetbridge.cli.main import run
 from tests.system.support.cloud import Cloud
 from tests.system.support.releases import THIRD, guests_by_name, restore
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 @pytest.fixture

@@ -16,7 +16,7 @@ from tests.system.support.cloud import fleet, host
 from tests.system.support.joined import JoinedCloud
 from tests.system.support.teams import Teams, with_users
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one, pytest.mark.slow]
+pytestmark = [pytest.mark.all_in_one, pytest.mark.slow]
 
 HOSTS = fleet(host("h1", []), host("h2", []))
 
@@ -75,6 +75,7 @@ def network_request(cloud, method, path, body=None):
     return response.json() if response.content else None
 
 
+@pytest.mark.ci
 def test_hosts_follow_boots_rules_moves_and_a_revocation_without_a_periodic_pass(cloud, capsys):
     cloud.deadline = 30  # shorter than the time between passes
     assert adopt(cloud)["hosts"] == [{"host": "h1", "problem": None}, {"host": "h2", "problem": None}]

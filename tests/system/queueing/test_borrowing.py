@@ -10,8 +10,6 @@ from tests.system.support.loans import Loans
 from tests.system.support.queues import RELEASE, WAIT, gpus
 from tests.system.support.reservations import PATH, reservation_settings
 
-pytestmark = pytest.mark.ci
-
 
 @pytest.fixture(scope="module")
 def shared_site(tmp_path_factory):
@@ -129,6 +127,7 @@ def test_nothing_is_refused_because_of_a_borrower(site, what):
     assert site.wait_queued(server)["preempted"]
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_loan_ends_with_its_job(site):
     server, _ = borrowing_on_an_empty_queue(site)

@@ -9,7 +9,7 @@ from tests.system.support.notices import Notices
 from tests.system.support.queues import RELEASE, gpus, limit
 from tests.system.support.reservations import PATH, in_hours, parse_time, reservation_settings
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]  # the tests move the clock
+pytestmark = pytest.mark.all_in_one  # the tests move the clock
 WAIT = {"jetbridge:wait": "7d"}
 
 
@@ -31,6 +31,7 @@ def wait_until(site, time):
     clock.finish_queue_pass(site.cloud.service)
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_running_turn_puts_its_project_behind_one_that_has_used_a_minute(launch, tmp_path):
     site = Notices(launch(fleet(host("h1", [gpu(1)])), reservation_settings(tmp_path)))

@@ -8,8 +8,6 @@ from tests.system.support.cloud import fleet, gpu, host, running
 from tests.system.support.moves import Guest
 from tests.system.support.queues import PREEMPTIBLE, WAIT, Queue, gpus
 
-pytestmark = pytest.mark.ci
-
 NUMA = {"cells": 2, "cpus_per_cell": 8, "memory_mb_per_cell": 8192}
 ON_ONE_NODE = {"hw:numa_nodes": "1", "hw:pci_numa_affinity_policy": "required"}
 
@@ -114,6 +112,7 @@ def test_keystones_limits_decide_whether_a_preempted_server_returns_to_the_queue
         assert queue.listed() == {}
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_request_starts_when_the_cleaner_has_finished(tmp_path):
     cleaner, done = tmp_path / "wipe", tmp_path / "done"

@@ -20,7 +20,7 @@ from tests.system.support.teams import host_of
 
 # ruff: noqa: F811 - the fixtures are imported
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 PINNED = {"hw:cpu_policy": "dedicated"}
 
@@ -189,6 +189,7 @@ def test_a_preemption_is_not_wasted_by_the_end_of_the_wait(pair):
     assert (parse_time(expires) - parse_time(since)).total_seconds() > 120
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 @pytest.mark.parametrize("models", [("alias", "vgpu", "accelerator"), ("placement",)], ids="-".join)
 def test_capacity_and_dry_runs_count_what_preemption_would_free(tmp_path, models, capsys):

@@ -14,8 +14,6 @@ from tests.system.support.quotas import T4_CLASS
 from tests.system.support.teams import host_of, with_users
 from tests.system.support.volumes import new
 
-pytestmark = pytest.mark.ci
-
 PROMISED = "promised to requests in the queue"
 FLAVORS = {
     "cpu": {},
@@ -165,6 +163,7 @@ def test_a_deleted_server_leaves_the_queue_before_its_build_has_ended(launch):
         assert {server: row["position"] for server, row in queue.listed().items()} == {behind: 1}
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_cancelled_start_or_unshelve_leaves_the_server_as_it_was(queue):
     stopped, shelved = queue.run("wait-one"), queue.run("wait-one")

@@ -6,8 +6,6 @@ from tests.system.support.cloud import running
 from tests.system.support.moves import check_agreement, post
 from tests.system.support.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, Queue, one_gpu_per_model
 
-pytestmark = pytest.mark.ci
-
 
 @pytest.fixture(
     scope="module", params=["alias", *(pytest.param(name, marks=pytest.mark.slow) for name in list(MODELS)[1:])]
@@ -20,6 +18,7 @@ def model(request, tmp_path_factory):
         yield queue, MODELS[request.param]
 
 
+@pytest.mark.ci
 def test_a_create_a_start_and_an_unshelve_wait_for_the_device(model):
     queue, specs = model
     flavor = queue.flavor(specs | WAIT | RELEASE)

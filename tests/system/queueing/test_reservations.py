@@ -13,7 +13,7 @@ from tests.system.support.queues import MODELS, PREEMPTIBLE, RELEASE, WAIT, gpus
 from tests.system.support.reservations import PATH, ReservationClient, in_hours, parse_time, reservation_settings
 from tests.system.support.teams import host_of, with_users
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 @pytest.fixture(scope="module")
@@ -30,6 +30,7 @@ def teams(two_hosts):
     two_hosts.clear()
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 @pytest.mark.parametrize("models", [("alias", "vgpu", "accelerator"), ("placement",)], ids="-".join)
 def test_a_reserved_device_is_kept_for_its_project_and_released_at_the_end(tmp_path, models):

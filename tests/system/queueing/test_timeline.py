@@ -13,7 +13,7 @@ from tests.system.support.moves import V100
 from tests.system.support.queues import MODELS, RELEASE, WAIT, gpus, limit, one_gpu_per_model
 from tests.system.support.reservations import ReservationClient, in_hours, parse_time, reservation_settings
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 ANY_MODEL = [{"name": "ANY", **each, "device_type": "type-PCI"} for each in (T4, V100)]
 TWO_MODELS = fleet(

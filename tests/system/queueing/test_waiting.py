@@ -17,7 +17,7 @@ from tests.system.support.moves import Guest
 from tests.system.support.reservations import reservation_settings
 from tests.system.support.turns import ONE_MACHINE
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 @pytest.fixture(scope="module")
@@ -81,6 +81,7 @@ def test_an_import_outlasts_dropped_polls(site, proxy, tmp_path):
     assert "keeps trying" in output.err
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_wait_in_the_queue_outlasts_a_restart_of_the_service(site):
     site.launch("other", user="bo")

@@ -7,7 +7,7 @@ from tests.system.support.cloud import running
 from tests.system.support.lost_data import upload
 from tests.system.support.moves import EVERYTHING, Guest, check_agreement, delete_all, every_kind, prepare
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 SOFT, HARD = {"type": "SOFT"}, {"type": "HARD"}
 NEVER = 10**6

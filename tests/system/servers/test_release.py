@@ -33,7 +33,7 @@ from tests.system.support.released_servers import (
     refusal,
 )
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 STAY = {"jetbridge:stay_on_host": "true"}
 RELEASE, WITHOUT_GPUS = "jetbridge:release", "jetbridge:startWithoutGpus"
@@ -57,6 +57,7 @@ def allocated(guest):
     return dict(sum(map(Counter, allocation(guest.cloud, guest.id).values()), Counter()))
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 @pytest.mark.parametrize("port", ["port", "accelerator-port"])
 def test_a_stop_releases_every_kind_of_gpu_and_keeps_the_port_and_the_disk(cloud, port):

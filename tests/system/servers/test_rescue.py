@@ -26,8 +26,6 @@ from tests.system.support.logins import drive_files, new_key
 from tests.system.support.moves import Guest, check_agreement, delete_all, flavor, force_down, post
 from tests.system.support.volumes import GPU, Volume, hosts
 
-pytestmark = pytest.mark.ci
-
 RELEASES = GPU | {"jetbridge:release_on_stop": "true"}
 
 
@@ -147,6 +145,7 @@ def test_a_server_on_a_volume_is_rescued_from_that_volumes_image(cloud):
     assert "--image" in message
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_released_server_is_rescued_without_a_gpu_while_others_have_them_all(cloud):
     guest = Guest.boot(cloud, RELEASES)

@@ -12,7 +12,7 @@ from tests.system.support.problems import one_host
 from tests.system.support.problems import start as start
 from tests.system.support.queues import WAIT, gpus
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 def test_every_stored_state_has_a_word():

@@ -12,8 +12,6 @@ from tests.system.support.moves import check_agreement
 from tests.system.support.queues import WAIT
 from tests.system.support.teams import with_users
 
-pytestmark = pytest.mark.ci
-
 WITHOUT_GPUS = "jetbridge:startWithoutGpus"
 FULL, SMALL = (GENERATED.vcpus, GENERATED.memory_mb), (2, 4096)
 

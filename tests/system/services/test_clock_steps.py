@@ -17,7 +17,7 @@ from tests.system.support.notices import Notices
 from tests.system.support.queues import RELEASE, gpus, limit
 from tests.system.support.reservations import ReservationClient, in_hours, reservation_settings
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 HOUR, YEAR = 3600, 365 * 86400
 TURN = gpus(1) | RELEASE | limit("8h") | {"jetbridge:wait": "1d"}
@@ -65,6 +65,7 @@ def test_a_clock_that_is_a_year_ahead_for_40_seconds_only_warns(site, set_clock)
     assert site.status(waiting) == "BUILD"
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_step_that_lasts_stops_the_servers_after_their_warning(site, set_clock):
     reserved, limited, waiting, _ = fill(site)

@@ -15,7 +15,7 @@ from tests.system.support.notices import Notices
 from tests.system.support.queues import RELEASE, gpus, limit
 from tests.system.support.reservations import reservation_settings
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 @pytest.fixture(autouse=True)
@@ -78,6 +78,7 @@ def test_guests_count_while_the_service_is_stopped_and_until_their_last_write(si
     assert hours(site.cloud) == (16, 16)
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_joined_host_counts_while_it_is_unreachable_but_not_while_it_is_off(tmp_path):
     cloud = JoinedCloud(tmp_path)

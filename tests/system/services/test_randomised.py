@@ -15,7 +15,7 @@ from tests.long.planted import FAULTS, ROOT
 from tests.long.surface import Surface, hosts
 from tests.system.support.cloud import running
 
-pytestmark = [pytest.mark.ci, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 SEED = 1
 OPERATIONS = 150
@@ -30,6 +30,7 @@ def test_every_seed_has_a_kill_and_a_restore(seed: int) -> None:
     assert {Kill(), Restore()} <= set(operations(seed, OPERATIONS))
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", FAULTS)
 def test_every_planted_fault_still_applies(name: str) -> None:
     program = f"""
@@ -43,6 +44,7 @@ assert spec.loader.get_code(spec.name) == compile(fault.planted(), spec.origin, 
     subprocess.run([sys.executable, "-c", program], cwd=ROOT, check=True)
 
 
+@pytest.mark.ci
 @pytest.mark.timeout(900)
 def test_the_invariants_hold_after_every_random_operation(tmp_path: Path) -> None:
     run = run_team(tmp_path, SEED, OPERATIONS)
@@ -69,6 +71,7 @@ def test_a_site_with_one_card_notices_that_its_second_is_idle(tmp_path: Path) ->
     assert run.counts["idle GPUs noticed"], run.output
 
 
+@pytest.mark.ci
 def test_every_input_gives_a_clear_error_or_a_correct_result(request: pytest.FixtureRequest) -> None:
     seed = request.config.getoption("--seed") or SEED
     fuzzer = fuzz.Fuzzer(seed)
@@ -77,6 +80,7 @@ def test_every_input_gives_a_clear_error_or_a_correct_result(request: pytest.Fix
     assert all(count > INPUTS // 500 for count in fuzzer.accepted.values()), "the fuzzer generates too few valid inputs"
 
 
+@pytest.mark.ci
 @pytest.mark.filterwarnings("ignore:Do not use the `random` module")
 def test_no_request_causes_an_internal_error(request: pytest.FixtureRequest, tmp_path: Path) -> None:
     """Schemathesis generates the requests from the OpenAPI document."""

@@ -27,7 +27,7 @@ from tests.system.support.sending import Sending
 from tests.system.support.teams import Teams, with_users
 from tests.system.support.volumes import GPU, Volume
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 FOURTH_STATUSES = {
     "running": "ACTIVE",
     "released": "SHUTOFF",
@@ -136,6 +136,7 @@ def test_its_image_gives_a_new_gpu_server_uefi_and_its_server_can_change(tmp_pat
     assert (firmware(released), released.read()) == ("uefi", "released")
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 @each_release
 def test_its_backup_and_its_export_open(tmp_path, release, request, capsys):

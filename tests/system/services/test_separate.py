@@ -24,8 +24,6 @@ from tests.system.support.queues import gpus
 from tests.system.support.races import boot_at_once, check_journals, delete_all
 from tests.system.support.separate import SeparateCloud
 
-pytestmark = pytest.mark.ci
-
 QUICK = Settings(service_down_time=15, report_interval=1, update_resources_interval=2)
 """Settings that detect a dead service quickly."""
 
@@ -71,6 +69,7 @@ def test_all_services_stop_promptly_during_a_database_outage(
     assert "the heartbeat will time out in" in cloud.log()
 
 
+@pytest.mark.ci
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
 def test_ten_of_forty_concurrent_boots_get_the_ten_gpus_with_duplicated_services(

@@ -26,8 +26,6 @@ from tests.system.support.moves import check_agreement, delete_all
 from tests.system.support.releases import FIRST, REVISIONS, SECOND, THIRD, guests_by_name, restore
 from tests.system.support.volumes import Volume
 
-pytestmark = pytest.mark.ci
-
 HOSTS = ("pci", "mdev", "vendor", "cyborg", "alias")
 STATUSES = {
     **dict.fromkeys(("alias", "placement", "mdev", "vendor", "cyborg", "sriov"), "ACTIVE"),
@@ -45,6 +43,7 @@ def definitions(cloud):
     return {guest.name: {name: getattr(guest, name) for name in kept} for guest in guests}
 
 
+@pytest.mark.ci
 @on_every_database
 def test_servers_of_the_first_release_reboot_and_delete(tmp_path, database, request):
     cloud = Cloud(tmp_path, Settings(database_connection=database))
@@ -151,6 +150,7 @@ def test_a_backup_and_an_export_of_the_third_release_open(tmp_path, request):
     assert (guests["imported"].read(), copy.read_in(guests["imported"])) == (guests["running"].id, original.id)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     "release",
     [pytest.param(release, marks=() if release == FIRST else pytest.mark.slow) for release in REVISIONS],

@@ -46,7 +46,7 @@ UNFINISHED = """
     WHERE state NOT IN ('done', 'failed')
 """
 
-pytestmark = [pytest.mark.ci, pytest.mark.all_in_one]
+pytestmark = pytest.mark.all_in_one
 
 
 def as_if_recorded_now(data, folder):
@@ -112,6 +112,7 @@ def test_unshelves_a_rebuild_and_a_larger_disk_continue_too(tmp_path, release, w
     check_agreement(cloud)
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_a_running_job_ends_with_its_result_and_a_queued_one_gets_its_turn(tmp_path, request):
     cloud, guests = continued(SIXTH, tmp_path, request)

@@ -27,8 +27,6 @@ from tests.system.support.volumes import (
     volume_files,
 )
 
-pytestmark = pytest.mark.ci
-
 UNKNOWN = "11111111-2222-4333-8444-555555555555"
 
 
@@ -126,6 +124,7 @@ def test_volumes_that_are_attached_at_once_share_one_controller_and_keep_their_a
     assert cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"] == []
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 @on_every_database
 def test_of_several_servers_that_ask_for_a_volume_at_once_one_gets_it(launch):

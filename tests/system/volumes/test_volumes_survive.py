@@ -21,8 +21,6 @@ from tests.system.support.moves import Guest, check_agreement, delete_all
 from tests.system.support.restores import end_holds, refusal
 from tests.system.support.volumes import Volume, boot, check_attachments, check_exclusive, held_volumes, new
 
-pytestmark = pytest.mark.ci
-
 GPU = {"pci_passthrough:alias": "GPU:1"}
 
 
@@ -39,6 +37,7 @@ def findings(cloud):
     return " ".join(map(str, cloud.client.get(f"{cloud.url}/jetbridge/v1/audit").json()["findings"]))
 
 
+@pytest.mark.ci
 @pytest.mark.slow
 def test_no_operation_on_one_host_copies_or_erases_a_volume(cloud):
     guest = Guest.boot(cloud, GPU)
