@@ -20,6 +20,8 @@ from lab.private_host import PrivateHost
 from lab.small_linux import COMMAND_LINE, small_linux
 
 _QEMU = "{http://libvirt.org/schemas/domain/qemu/1.0}"
+_NO_CLOCK_WATCHDOG = "tsc=reliable"
+"""On a busy machine the guest misses ticks, and Linux gives up the TSC. That can hang it while it starts its other CPUs."""
 _NEEDS_THE_HOST = [
     "cputune",
     "numatune",
@@ -105,7 +107,7 @@ def _emulate(domain: etree._Element, folder: Path, firmware: GuestFirmware, addr
         etree.SubElement(boot, "loader", type="rom").text = _copy(firmware.seabios, folder)
         etree.SubElement(boot, "kernel").text = _copy(linux.kernel, folder)
     etree.SubElement(boot, "initrd").text = _copy(_initrd(), folder)
-    etree.SubElement(boot, "cmdline").text = f"{COMMAND_LINE} panic=-1 maxcpus={cpus}"
+    etree.SubElement(boot, "cmdline").text = f"{COMMAND_LINE} {_NO_CLOCK_WATCHDOG} panic=-1 maxcpus={cpus}"
     etree.SubElement(domain, "on_reboot").text = "destroy"
     _detach_from_host(domain.find("devices"), folder)
 
